@@ -16,7 +16,7 @@ internal static class ShardSpread
         return (open.IsEmpty ? shares : open).MinBy(s => (s.Shards.Length + 1) / s.Capacity)!;
     }
 
-    /// <summary>Which shards should leave their nodes now: those of nodes that drain first, then whatever makes the fullest node emptier.</summary>
+    /// <summary>Which shards should leave their nodes now: those of nodes that drain first, by their deadlines, then whatever makes the fullest node emptier.</summary>
     /// <param name="shares">All nodes.</param>
     /// <param name="every">Time until this is asked again.</param>
     /// <param name="now">The time.</param>
@@ -24,7 +24,7 @@ internal static class ShardSpread
     {
         var open = Open(shares);
         if (open.IsEmpty) return [];
-        var leaving = shares.Where(s => s.EmptyBy is not null).SelectMany(s => s.Shards.Take(PaceOf(s, every, now))).Take(AtOnceMax).ToList();
+        var leaving = shares.Where(s => s.EmptyBy is not null).OrderBy(s => s.EmptyBy).SelectMany(s => s.Shards.Take(PaceOf(s, every, now))).Take(AtOnceMax).ToList();
         var counts = open.Select(s => s.Shards.Length).ToArray();
         foreach (var _ in leaving) counts[Emptiest()]++;
         var taken = new int[open.Length];

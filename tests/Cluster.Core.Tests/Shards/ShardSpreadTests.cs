@@ -22,6 +22,7 @@ public sealed class ShardSpreadTests
     [InlineData("100!200 10", "a0")] // One in each of a hundred rounds.
     [InlineData("100!50 10", "a0 a1 a2 a3")]
     [InlineData("3!-60 10 14", "a0 a1 a2")] // What leaves the first goes to the second, and evens both.
+    [InlineData("100!50 8!2 10", "b0 b1 b2 b3 b4 b5 b6 b7")] // The first has time to make up for it.
     [InlineData("10!0 10!0", "")] // Nobody is left to take them.
     public void What_moves_now(string nodes, string leaving) =>
         Assert.Equal(leaving, string.Join(' ', ShardSpread.Leaving(Read(nodes), s_every, s_now).Order()));
