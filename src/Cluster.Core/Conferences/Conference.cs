@@ -39,6 +39,9 @@ internal sealed class Conference : IRoomRules
     /// <summary>Somebody is here who may send.</summary>
     public bool WantsMedia => Members > 0 && _plan.Media != MediaKinds.None;
 
+    /// <summary>Its plan allows cameras.</summary>
+    public bool HasCameras => _plan.Media.HasFlag(MediaKinds.Camera);
+
     /// <summary>How many people its plan expects, null for unknown.</summary>
     public int? Expected => _plan.Expected > 0 ? _plan.Expected : null;
 

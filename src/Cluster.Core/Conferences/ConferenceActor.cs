@@ -1,6 +1,7 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Placement;
 using Akka.Actor;
+using Akka.Cluster;
 using Akka.Event;
 
 namespace ActorCluster.Conferences;
@@ -23,6 +24,7 @@ internal sealed class ConferenceActor : ChatRoomActor, IWithTimers
     private TimeSpan _wantedAt;
     private TimeSpan _chooseAgainAt;
     private TimeSpan _refusedPause = RefusedPause;
+    private string? _cameBy;
     private bool _isChoosing;
     private bool _isSure; // That the store has the same node. The answer to a choice may have been lost with the former owner.
 
@@ -71,13 +73,14 @@ internal sealed class ConferenceActor : ChatRoomActor, IWithTimers
                 break;
             case RoomCall call:
                 _attendance.Heard(call.Command.User, Now);
+                if (_conference.Members == 0) _cameBy = (Sender.Path.Address.HasLocalScope ? Cluster.Get(Context.System).SelfAddress : Sender.Path.Address).ToString();
                 break;
         }
         base.OnCommand(message);
         SeeToMedia();
     }
 
-    private PlacementRequest Request => new(_name, _conference.Expected);
+    private PlacementRequest Request => new(_name, _conference.Expected) { CameBy = _cameBy, HasCameras = _conference.HasCameras };
 
     /// <summary>Chooses a node where people are here and the conference has none that lives; gives it back once nobody was here for a while.</summary>
     private void SeeToMedia()
@@ -124,7 +127,8 @@ internal sealed class ConferenceActor : ChatRoomActor, IWithTimers
                 // No node has a media server, or all are full: that may change at any time, and seldom does at once.
                 _chooseAgainAt = Now + _refusedPause;
                 _refusedPause = _refusedPause * 2 < RefusedPauseMax ? _refusedPause * 2 : RefusedPauseMax;
-                if (_conference.Media.Life != 0) Act(new ConferenceCommand.Place(new MediaPlace("", 0, refused.Reason)));
+                // Written once, though its figures change with each try; programs that bring their own media are not troubled with it.
+                if (_conference.Media.Life != 0 || (_conference.Media == MediaPlace.None && !refused.LacksServer)) Act(new ConferenceCommand.Place(new MediaPlace("", 0, refused.Reason)));
                 break;
         }
     }

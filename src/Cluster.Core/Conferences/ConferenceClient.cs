@@ -57,6 +57,7 @@ internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposab
         {
             RoomEvent.Said said => entry with { Text = said.Text },
             ConferenceEvent.Did did => entry with { Act = did.Act, Whom = did.Whom, Sends = did.Sends },
+            ConferenceEvent.Placed(var media) => entry with { Node = media.Node, Text = media.Reason },
             _ => entry,
         };
     }
@@ -69,6 +70,7 @@ internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposab
         RoomEvent.Said => ConferenceEntryKind.Said,
         ConferenceEvent.Scheduled => ConferenceEntryKind.Scheduled,
         ConferenceEvent.Waits => ConferenceEntryKind.Waits,
+        ConferenceEvent.Placed => ConferenceEntryKind.Placed,
         _ => ConferenceEntryKind.Did,
     };
 }

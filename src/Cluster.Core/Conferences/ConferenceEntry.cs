@@ -23,6 +23,9 @@ public enum ConferenceEntryKind
 
     /// <summary>The user did what <see cref="ConferenceEntry.Act"/> says.</summary>
     Did,
+
+    /// <summary>Its audio and video go over <see cref="ConferenceEntry.Node"/> from now on. There is no user.</summary>
+    Placed,
 }
 
 /// <summary>Something that happened in a conference.</summary>
@@ -32,7 +35,7 @@ public enum ConferenceEntryKind
 /// <param name="User">Who.</param>
 public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntryKind Kind, string User)
 {
-    /// <summary>What was said, else empty.</summary>
+    /// <summary>What was said, or why it was placed so; else empty.</summary>
     public string Text { get; init; } = "";
 
     /// <summary>With <see cref="ConferenceEntryKind.Did"/>.</summary>
@@ -43,4 +46,7 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
 
     /// <summary>With <see cref="ConferenceAct.Send"/>: what the user sends from now on.</summary>
     public MediaKinds Sends { get; init; }
+
+    /// <summary>With <see cref="ConferenceEntryKind.Placed"/>: name of the node; empty for none.</summary>
+    public string Node { get; init; } = "";
 }

@@ -102,23 +102,23 @@ internal sealed class MediaKeeper : IAsyncDisposable
         _wake.Release();
     }
 
-    /// <summary>Tells the store how the server is, at once when that changes, and conferences that they should leave.</summary>
+    /// <summary>Tells the store how the server is, at once when that changes or a drain's time is over, and conferences that they should leave.</summary>
     private async Task ReportAsync()
     {
-        var (said, at) = ((MediaServerState?)null, 0L);
+        var (said, hadTime, at) = ((MediaServerState?)null, false, 0L);
         while (!_stop.IsCancellationRequested)
         {
             try
             {
                 var emptyBy = _emptyBy();
                 var state = !_server.Status.IsHealthy || Stopwatch.GetElapsedTime(Volatile.Read(ref _crashedAt)) < AvoidedFor ? MediaServerState.None : _isLeaving || emptyBy is not null ? MediaServerState.Drains : MediaServerState.Serves;
-                if (state != said || Stopwatch.GetElapsedTime(at) >= ReportEvery)
+                var hasTime = !_isLeaving && state != MediaServerState.None && !(emptyBy <= DateTimeOffset.UtcNow);
+                if (state != said || hasTime != hadTime || Stopwatch.GetElapsedTime(at) >= ReportEvery)
                 {
                     var uses = _rooms.Where(r => r.Value.Opened.IsCompletedSuccessfully).ToDictionary(r => r.Key, r => r.Value.Use, StringComparer.Ordinal);
-                    var hasTime = !_isLeaving && state != MediaServerState.None && !(emptyBy <= DateTimeOffset.UtcNow);
                     var staying = _rooms.Where(r => hasTime && r.Value.IsPinned).Select(r => r.Key).ToHashSet(StringComparer.Ordinal);
                     foreach (var conference in await _places.ReportAsync(new MediaReport(_life, state, uses) { Staying = staying }).ConfigureAwait(false)) _tell(new MediaLeaves(ConferenceKey.Of(conference), _life, state == MediaServerState.None));
-                    (said, at) = (state, Stopwatch.GetTimestamp());
+                    (said, hadTime, at) = (state, hasTime, Stopwatch.GetTimestamp());
                 }
             }
             catch (Exception cause)

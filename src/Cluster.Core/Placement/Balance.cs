@@ -11,7 +11,10 @@ internal static class Balance
     /// <summary>By that share each move must lower the highest load.</summary>
     public const double GainLeast = 0.02;
 
-    /// <summary>All conferences of a node that drains, or whose media server is gone; of the fullest node those whose moves to the freest ones relieve it most; of others none.</summary>
+    /// <summary>What each person who is disturbed takes off the gain of a move: as much as a connection costs.</summary>
+    private const double UnitsPerDisturbed = 10;
+
+    /// <summary>All conferences of a node that drains, or whose media server is gone; of the fullest node those whose moves gain most; of others none.</summary>
     /// <param name="life">Of the node.</param>
     /// <param name="view">What there is.</param>
     /// <param name="policy">Others than the default one may want what looks uneven here: they are left alone.</param>
@@ -19,25 +22,30 @@ internal static class Balance
     public static ImmutableArray<string> Leaving(long life, PlacementView view, IPlacementPolicy policy, IReadOnlySet<string>? staying = null)
     {
         if (view.Nodes.FirstOrDefault(n => n.Life == life) is not { IsUp: true } node) return [];
-        var rooms = view.Rooms.Where(r => r.Life == life && staying?.Contains(r.Conference) != true).Select(r => (r.Conference, Units: r.UnitsAt(view.Now, node.ReportedAt))).ToList();
-        if (node.Server != MediaServerState.Serves) return [.. rooms.Select(r => r.Conference)];
+        var rooms = view.Rooms.Where(r => r.Life == life && staying?.Contains(r.Conference) != true).Select(r => (Room: r, Units: r.UnitsAt(view.Now, node.ReportedAt))).ToList();
+        if (node.Server != MediaServerState.Serves) return [.. rooms.Select(r => r.Room.Conference)];
         if (policy != WeightedParticipants.Instance) return [];
 
         var load = view.LoadOf(node);
         var others = view.Nodes.Where(n => n.Life != life && n.Obstacle is null).Select(n => (Node: n, Load: view.LoadOf(n))).ToList();
         var leaving = ImmutableArray.CreateBuilder<string>();
-        while (load >= IdleBelow && rooms.Count > 0 && others.Count > 0 && others.TrueForAll(o => o.Load <= load))
+        while (load >= IdleBelow && others.TrueForAll(o => o.Load <= load))
         {
-            var freest = others.MinBy(o => o.Load);
-            var best = rooms.MinBy(After);
-            if (After(best) > load * (1 - GainLeast)) break;
-            leaving.Add(best.Conference);
+            var moves = rooms
+                .SelectMany(_ => others, (what, to) => (What: what, To: to, Gain: load - Math.Max(load - (what.Units / node.Units), to.Load + (what.Units / to.Node.Units))))
+                .Select(m => (m.What, m.To, m.Gain, Worth: m.Gain - (m.What.Room.MostPeople * UnitsPerDisturbed / node.Units)))
+                .Where(m => m.Gain >= load * GainLeast && m.Worth > 0)
+                .OrderByDescending(m => m.Worth).ThenBy(m => m.To.Load);
+            var (best, target, _, _) = moves.FirstOrDefault(m => LinksCarry(m.What.Room, m.To.Node, view));
+            if (best.Room is null) break;
+            leaving.Add(best.Room.Conference);
             rooms.Remove(best);
             load -= best.Units / node.Units;
-            others[others.IndexOf(freest)] = (freest.Node, freest.Load + (best.Units / freest.Node.Units));
-
-            double After((string, double Units) room) => Math.Max(load - (room.Units / node.Units), freest.Load + (room.Units / freest.Node.Units));
+            others[others.IndexOf(target)] = (target.Node, target.Load + (best.Units / target.Node.Units));
         }
         return leaving.ToImmutable();
     }
+
+    /// <summary>One that leaves for a node that it cannot reach gets a fuller one, and would be sent back from there.</summary>
+    private static bool LinksCarry(MediaRoom room, MediaNode to, PlacementView view) => view.OverloadedLink(to, room.Conference, ExpectedSize.OfPeopleIn(room, view.Now).People, room.Zones) is null;
 }

@@ -13,7 +13,12 @@ internal sealed record ExpectedSize(int People, double Units, string Source)
     public double Needs { get; private init; } = MediaUse.Expected(2).Units;
 
     /// <summary>Said by the caller or the schedule.</summary>
-    public static ExpectedSize Said(int people) => new(Math.Max(1, people), MediaUse.Expected(Math.Max(1, people)).Units, "as announced") { IsAnnounced = true, Needs = MediaUse.Expected(Math.Max(1, people)).Units };
+    public static ExpectedSize Said(int people, bool hasCameras = true)
+    {
+        var use = MediaUse.Expected(Math.Max(1, people));
+        var units = (hasCameras ? use : use with { Cameras = 0 }).Units;
+        return new(use.People, units, "as announced") { IsAnnounced = true, Needs = units };
+    }
 
     /// <summary>Whoever is in a conference that moves, or whose node is gone, comes along.</summary>
     public static ExpectedSize OfPeopleIn(MediaRoom room, DateTimeOffset now) =>

@@ -10,6 +10,9 @@ namespace ActorCluster.Placement;
 /// <param name="ReportedAt">When it said so.</param>
 internal sealed record MediaNode(long Life, string Name, string Zone, double Capacity, bool IsUp, MediaServerState Server, DateTimeOffset ReportedAt)
 {
+    /// <summary>At which other nodes reach it.</summary>
+    public string Address { get; init; } = "";
+
     /// <summary>What its media server is made for, in units of <see cref="MediaUse"/>.</summary>
     public double Units => Capacity * MediaUse.UnitsPerCapacity;
 

@@ -86,6 +86,7 @@ internal sealed record MediaRoom
         IsAnnounced = decision.IsAnnounced || former?.IsAnnounced == true,
         Zones = zones,
         Reason = decision.Reason,
+        Present = former?.Present ?? 0, // They come along: until the next report nobody else may have their place.
         MostPeople = former?.MostPeople ?? 0,
         Most = former?.Most ?? 0,
     };

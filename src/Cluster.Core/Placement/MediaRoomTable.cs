@@ -16,9 +16,10 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
     public Task<List<MediaNode>> NodesAsync() => db.ReadAsync(
         row => new MediaNode(
             row.GetInt64(0), row.GetString(1), row.GetString(2), row.GetDouble(3), row.GetString(4) == nameof(LifeState.In),
-            row.IsDBNull(5) ? MediaServerState.None : Enum.Parse<MediaServerState>(row.GetString(5)), row.IsDBNull(6) ? default : At(row.GetInt64(6))),
+            row.IsDBNull(5) ? MediaServerState.None : Enum.Parse<MediaServerState>(row.GetString(5)), row.IsDBNull(6) ? default : At(row.GetInt64(6)))
+        { Address = row.GetString(7) },
         $"""
-        SELECT l.id, l.name, l.zone, l.capacity, l.state, s.state, s.reported_at FROM {_lives} l LEFT JOIN {_servers} s ON s.life = l.id
+        SELECT l.id, l.name, l.zone, l.capacity, l.state, s.state, s.reported_at, l.address FROM {_lives} l LEFT JOIN {_servers} s ON s.life = l.id
         WHERE l.state <> '{nameof(LifeState.Out)}' ORDER BY CASE WHEN l.place = 0 THEN 1 ELSE 0 END, l.place, l.id
         """);
 

@@ -19,7 +19,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         var decision = await DecideAsync(table, request, present, view).ConfigureAwait(false);
         if (decision.Node is null) return decision;
         await table.DeleteLostAsync(now).ConfigureAwait(false);
-        await table.WriteAsync(MediaRoom.Of(decision, request.Zones, present, now), now).ConfigureAwait(false);
+        await table.WriteAsync(MediaRoom.Of(decision, ZonesOf(request, present, view), present, now), now).ConfigureAwait(false);
         return decision;
     });
 
@@ -45,7 +45,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         var rooms = await table.RoomsAsync().ConfigureAwait(false);
         for (var i = 0; i < rooms.Count; i++)
         {
-            if (rooms[i].Life != report.Life) continue;
+            if (rooms[i].Life != report.Life || report.Server == MediaServerState.None) continue; // A server that is gone sees nobody, and its people need room elsewhere.
             var seen = rooms[i].Seen(report.Conferences.GetValueOrDefault(rooms[i].Conference), now);
             if (seen == rooms[i]) continue;
             await table.WriteSeenAsync(seen).ConfigureAwait(false);
@@ -80,11 +80,14 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
     {
         var series = ConferenceSeries.Of(request.Conference);
         var size = former is { OpenedAt: not null } ? ExpectedSize.OfPeopleIn(former, view.Now) // Whatever was announced, they are there.
-            : request.People is { } people ? ExpectedSize.Said(people)
+            : request.People is { } people ? ExpectedSize.Said(people, request.HasCameras)
             : former is not null ? ExpectedSize.OfPeopleIn(former, view.Now)
             : TypicalSize.Expect(series, await table.TypicalAsync(series).ConfigureAwait(false), await table.TypicalAsync(ConferenceSeries.All).ConfigureAwait(false), view);
-        return Placer.Decide(request.Conference, size, request.Zones, view, rules.Policy, random);
+        return Placer.Decide(request.Conference, size, ZonesOf(request, former, view), view, rules.Policy, random);
     }
+
+    private static PeopleByZone ZonesOf(PlacementRequest request, MediaRoom? former, PlacementView view) =>
+        former?.Zones ?? PeopleByZone.In(view.Nodes.LastOrDefault(n => n.Address == request.CameBy)?.Zone ?? "");
 
     /// <summary>Where a room is, by the reason of then and the figures of now.</summary>
     private static PlacementDecision Standing(MediaRoom room, PlacementView view)

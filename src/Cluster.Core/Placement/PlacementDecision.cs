@@ -31,6 +31,9 @@ public sealed record PlacementDecision
     /// <summary>Whoever made the conference said how many will come.</summary>
     internal bool IsAnnounced { get; init; }
 
+    /// <summary>It is refused, and no node has a media server at all.</summary>
+    internal bool LacksServer { get; init; }
+
     /// <inheritdoc />
     public override string ToString()
     {

@@ -5,6 +5,9 @@ namespace ActorCluster.Placement;
 /// <param name="People">How many are expected, by the caller or the schedule; null: nobody says, and what the series was before counts.</param>
 internal sealed record PlacementRequest(string Conference, int? People = null)
 {
-    /// <summary>Where they are, for the links between zones.</summary>
-    public PeopleByZone Zones { get; init; } = PeopleByZone.Unknown;
+    /// <summary>Address of the node by which the first came; null for unknown. For the links between zones, all are taken to be in its zone.</summary>
+    public string? CameBy { get; init; }
+
+    /// <summary>Whether they may send cameras.</summary>
+    public bool HasCameras { get; init; } = true;
 }

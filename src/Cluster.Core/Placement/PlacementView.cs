@@ -19,6 +19,10 @@ internal sealed record PlacementView(ImmutableArray<MediaNode> Nodes, IReadOnlyC
     public PlacementView Without(MediaRoom room, string? to) =>
         this with { Nodes = [.. Nodes.Select(n => n with { Barred = n.Life == room.Life ? "has it now" : to is not null && n.Name != to ? "is not the one that was asked for" : null })] };
 
+    /// <summary>The first link that would carry more than it can if a conference were on that node; null for none.</summary>
+    public string? OverloadedLink(MediaNode node, string conference, int people, PeopleByZone zones) =>
+        Links.Overloaded(node.Zone, people, zones, Nodes.Where(n => n.HasRooms).Join(Rooms.Where(r => r.Conference != conference), n => n.Life, r => r.Life, (n, r) => (n.Zone, r)));
+
     /// <summary>Each node with what it carries, and would carry with a conference more.</summary>
     /// <param name="conference">Its own room, if it has one, does not count.</param>
     /// <param name="size">What it will be.</param>
@@ -26,7 +30,6 @@ internal sealed record PlacementView(ImmutableArray<MediaNode> Nodes, IReadOnlyC
     public ImmutableArray<PlacementCandidate> Weigh(string conference, ExpectedSize size, PeopleByZone zones)
     {
         var others = Rooms.Where(r => r.Conference != conference).ToLookup(r => r.Life);
-        var placed = Links.Capacities.IsEmpty ? [] : Nodes.SelectMany(n => others[n.Life].Select(r => (n.Zone, r))).ToList();
         return [.. Nodes.Select(node =>
         {
             var units = others[node.Life].Sum(r => r.UnitsAt(Now, node.ReportedAt));
@@ -39,7 +42,7 @@ internal sealed record PlacementView(ImmutableArray<MediaNode> Nodes, IReadOnlyC
                 Load = units / node.Units,
                 LoadAfter = (units + size.Units) / node.Units,
                 Conferences = others[node.Life].Count(),
-                Obstacle = node.Obstacle ?? (size.Needs > free ? FormattableString.Invariant($"has {Math.Max(0, free):0} of {node.Units:0} units free") : Links.Overloaded(node.Zone, size.People, zones, placed)),
+                Obstacle = node.Obstacle ?? (size.Needs > free ? FormattableString.Invariant($"has {Math.Max(0, free):0} of {node.Units:0} units free") : OverloadedLink(node, conference, size.People, zones)),
             };
         })];
     }

@@ -16,7 +16,7 @@ internal static class Placer
         var nodes = view.Weigh(conference, size, zones);
         var decision = new PlacementDecision { Conference = conference, Reason = "", People = size.People, Units = size.Units, IsAnnounced = size.IsAnnounced, Candidates = nodes };
         var able = nodes.Where(n => n.Obstacle is null).ToImmutableArray();
-        if (able.IsEmpty) return decision with { Reason = Refusal(decision, size) };
+        if (able.IsEmpty) return decision with { Reason = Refusal(decision, size), LacksServer = !view.Nodes.Any(n => n.HasRooms) };
 
         var question = new PlacementQuestion { Conference = conference, People = size.People, Units = size.Units, Candidates = able, Random = random };
         var (node, fault) = Ask(policy, question);

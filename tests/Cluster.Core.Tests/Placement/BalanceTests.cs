@@ -33,4 +33,27 @@ public sealed class BalanceTests
         }
         Assert.Equal(leaving, string.Join(' ', Balance.Leaving(1, new PlacementView([.. lives], rooms, ZoneLinks.Unlimited, default), WeightedParticipants.Instance, staying)));
     }
+
+    [Theory]
+    [InlineData(20, 10, 0, "second")]
+    [InlineData(10, 20, 0, "first")]
+    [InlineData(20, 20, 500, "")] // 100 units are not worth twenty new connections.
+    public void The_people_whom_a_move_disturbs_count_against_its_gain(int first, int second, double elsewhere, string leaving) =>
+        Assert.Equal(leaving, Leaving([Node(1), Node(2)], Room("first", 1, 600, first), Room("second", 1, 600, second), Room("other", 2, elsewhere, 10)));
+
+    [Fact]
+    public void A_small_idle_node_does_not_hide_a_large_one_with_room() =>
+        Assert.Equal("first", Leaving([Node(1), Node(2) with { Capacity = 0.25 }, Node(3)], Room("first", 1, 600, 10), Room("second", 1, 600, 10), Room("other", 3, 50, 2)));
+
+    [Fact]
+    public void None_leaves_for_a_node_behind_a_link_that_cannot_carry_it() =>
+        Assert.Equal("", Leaving([Node(1), Node(2) with { Zone = "paris" }], Room("first", 1, 600, 10), Room("second", 1, 600, 10)));
+
+    private static MediaNode Node(long life) => new(life, $"node{life}", "berlin", 1, true, MediaServerState.Serves, default);
+
+    private static MediaRoom Room(string name, long life, double units, int people) =>
+        new() { Conference = name, Node = $"node{life}", Life = life, People = people, MostPeople = people, Reserved = units, Zones = PeopleByZone.In("berlin") };
+
+    private static string Leaving(MediaNode[] nodes, params MediaRoom[] rooms) =>
+        string.Join(' ', Balance.Leaving(1, new PlacementView([.. nodes], rooms, ZoneLinks.Parse("berlin/paris=10")!, default), WeightedParticipants.Instance));
 }

@@ -75,12 +75,27 @@ public abstract class MediaRoomsTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Rooms_of_a_media_server_that_is_gone_are_placed_anew()
+    public async Task Rooms_of_a_media_server_that_is_gone_are_placed_anew_for_who_was_there()
     {
         var nodes = await StartAsync("a", "b");
         Assert.Equal("a", (await nodes[0].PlaceAsync(new PlacementRequest("c", 4))).Node);
+        await nodes[0].ReportAsync(new MediaReport(1, MediaServerState.Serves, new Dictionary<string, MediaUse> { ["c"] = MediaUse.Expected(12) }));
         await nodes[0].ReportAsync(new MediaReport(1, MediaServerState.None, new Dictionary<string, MediaUse>()));
-        Assert.Equal("b", (await nodes[0].PlaceAsync(new PlacementRequest("c", 4))).Node);
+
+        var anew = await nodes[0].PlaceAsync(new PlacementRequest("c", 4));
+        Assert.Equal(("b", MediaUse.Expected(12).Units), (anew.Node, anew.Units));
+    }
+
+    [Fact]
+    public async Task People_who_have_just_moved_fill_their_new_node_before_it_reports()
+    {
+        var nodes = await StartAsync("a", "b");
+        foreach (var name in (string[])["c", "d"]) await nodes[0].PlaceAsync(new PlacementRequest(name));
+        await nodes[0].MoveAsync("d", "a");
+        await nodes[0].ReportAsync(new MediaReport(1, MediaServerState.Drains, new Dictionary<string, MediaUse> { ["c"] = MediaUse.Expected(20), ["d"] = MediaUse.Expected(20) }));
+
+        Assert.Equal("b", (await nodes[0].MoveAsync("c")).Node);
+        Assert.Contains("b has 510 of 1650 units free", (await nodes[0].MoveAsync("d")).Reason, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,0 +1,83 @@
+using ActorCluster.Conferences;
+using ActorCluster.Hosting;
+using ActorCluster.Media;
+using ActorCluster.Placement;
+using ActorCluster.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Conferences;
+
+/// <summary>What a conference tells placement of itself, and what its people hear of the answer. Each node is a zone.</summary>
+public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLifetime
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly MediaRequest s_publish = new MediaRequest.Publish("offer", [MediaKind.Audio]);
+
+    private readonly TestNet _net = new(output)
+    {
+        Add = (_, services) => services.AddSingleton<IMediaServer>(new FakeMediaServer()),
+        With = akka =>
+        {
+            var options = ClusterNode.Of(akka.WithConferences()).Options;
+            (options.Node.Zone, options.Placement.Links) = (options.Node.Name, "berlin/paris=1");
+        },
+    };
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync() => await _net.DisposeAsync();
+
+    [Fact]
+    public async Task What_fits_no_node_is_refused_with_the_figure_and_may_fit_without_cameras()
+    {
+        var node = (await StartAsync("berlin"))[0];
+        Assert.Equal("", (await BeginAsync(node, "seen", new() { Expected = 30 })).Node);
+        Assert.Contains("30 people as announced need 2010 units", (await node.Get<IMediaCalls>().CallAsync("seen", "eve", s_publish)).Text, StringComparison.Ordinal);
+        Assert.Equal("berlin", (await BeginAsync(node, "heard", new() { Expected = 30, Media = MediaKinds.Audio })).Node);
+    }
+
+    [Fact]
+    public async Task Conferences_stay_in_the_zone_of_their_people_where_the_link_is_too_narrow()
+    {
+        foreach (var node in await StartAsync("berlin", "paris"))
+            for (var i = 0; i < 4; i++) Assert.Equal(node.Name, (await BeginAsync(node, $"{node.Name}-{i}", new() { Expected = 4 })).Node);
+    }
+
+    [Fact]
+    public async Task A_pinned_conference_leaves_a_node_that_drains_when_its_time_is_over()
+    {
+        var node = (await StartAsync("berlin", "rome"))[0];
+        var first = await BeginAsync(node, "lecture", new());
+        await node.Get<IConferences>().DoAsync("lecture", "eve", ConferenceAct.Pin);
+        await TestNet.UntilAsync("eve sends", () => node.Get<IMediaCalls>().CallAsync("lecture", "eve", s_publish).GetAwaiter().GetResult().Failure is null, Patience);
+
+        var ordered = DateTimeOffset.UtcNow;
+        await node.Get<IDrains>().DrainAsync(first.Node, TimeSpan.FromSeconds(3));
+        var next = await PlacedAsync(node, "lecture", first.Seq);
+        Assert.NotEqual(first.Node, next.Node);
+        Assert.InRange((next.At - ordered).TotalSeconds, 2.9, 9); // The next regular report is after ten.
+    }
+
+    private static async Task<ConferenceEntry> BeginAsync(LocalNode node, string conference, ConferencePlan plan)
+    {
+        await node.Get<IConferences>().ScheduleAsync(conference, "eve", plan);
+        await node.Get<IConferences>().JoinAsync(conference, "eve");
+        return await PlacedAsync(node, conference, after: 0);
+    }
+
+    private static async Task<ConferenceEntry> PlacedAsync(LocalNode node, string conference, long after)
+    {
+        using var patience = new CancellationTokenSource(Patience);
+        await foreach (var entry in node.Get<IConferences>().ListenAsync(conference, after, patience.Token))
+            if (entry.Kind == ConferenceEntryKind.Placed) return entry;
+        throw new TimeoutException($"{conference} was not placed after {after}.");
+    }
+
+    private async Task<LocalNode[]> StartAsync(params string[] names)
+    {
+        var nodes = await _net.StartInOrderAsync(names);
+        await TestNet.UntilAsync("all have reported a media server", () => nodes[0].Get<IConferencePlacement>().ExplainAsync("any").GetAwaiter().GetResult().Candidates.All(c => c.Obstacle is null), Patience);
+        return nodes;
+    }
+}
