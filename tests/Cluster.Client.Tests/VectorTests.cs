@@ -30,6 +30,10 @@ public class VectorTests
         Assert.NotEmpty(await NodeScript.RunAsync("browser.mjs", NodeScript.Browser("actor-cluster-client.js")));
 
     [Fact]
+    public async Task The_browsers_conference_follows_its_people_and_chooses_whom_it_receives() =>
+        Assert.NotEmpty(await NodeScript.RunAsync("conference.mjs", NodeScript.Browser("actor-cluster-conference.js")));
+
+    [Fact]
     public void Every_server_frame_has_a_name_of_its_own_and_an_expected_code()
     {
         var frames = JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Vectors, "server-frames.json")))!.AsArray();

@@ -39,6 +39,19 @@ internal static class Pages
         Seen(string.Create(CultureInfo.InvariantCulture, $"{carrier} was stopped; no picture for {gap * 1_000:0} ms"));
         (carrier, gap) = await GoesOnAsync(people, node => nodes[node].KillAsync());
         Seen(string.Create(CultureInfo.InvariantCulture, $"{carrier} was killed with its media server; pictures again after {gap:0.0} s"));
+        await ComesWithoutCameraAsync(browser, people[0]);
+        Seen("somebody without a camera is heard");
+    }
+
+    private static async Task ComesWithoutCameraAsync(IBrowser browser, IPage listener)
+    {
+        var page = await (await browser.NewContextAsync(new() { Permissions = ["microphone"] })).NewPageAsync();
+        await page.AddInitScriptAsync("""
+            const ask = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices);
+            navigator.mediaDevices.getUserMedia = wanted => wanted.video ? Promise.reject(new DOMException('Requested device not found', 'NotFoundError')) : ask(wanted);
+            """);
+        await page.GotoAsync($"{SampleNodes.UrlOf(await NodeOfAsync(listener))}/conference.html?user=cid&name={Conference}");
+        await listener.WaitForSelectorAsync("audio[data-user=cid]", new() { State = WaitForSelectorState.Attached, Timeout = 20_000 });
     }
 
     /// <summary>Ends the node that carries the conference.</summary>

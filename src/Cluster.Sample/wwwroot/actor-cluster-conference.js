@@ -119,8 +119,10 @@ export class Conference {
     else if (act === 'pin' || act === 'unpin') this.pinned = act === 'pin';
     else if (act === 'end') this.ended = true;
     else if (act === 'admit') this.waiting.delete(whom);
-    else if (act === 'remove') this.#gone(whom);
-    else if (act === 'host') this.hosts.add(whom);
+    else if (act === 'remove') {
+      this.#gone(whom);
+      this.hosts.delete(whom);
+    } else if (act === 'host') this.hosts.add(whom);
     else if (act === 'unhost') this.hosts.delete(whom);
     else if (!person) return;
     else if (act === 'mute' || act === 'unmute') person.muted = act === 'mute';

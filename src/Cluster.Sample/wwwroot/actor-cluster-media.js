@@ -90,7 +90,8 @@ export class ConferenceMedia {
   #wanted() {
     const others = [...this.#conference.people.keys()].filter(user => user !== this.#me).sort((a, b) => (this.#lastSpoke.get(b) ?? 0) - (this.#lastSpoke.get(a) ?? 0));
     const all = kind => others.filter(user => this.#sends(user, kind)).map(user => ({ user, kind }));
-    return [...all('audio').slice(0, VOICES_MAX), ...[...all('screen'), ...all('camera')].slice(0, PICTURES_MAX)];
+    const isMuted = ({ user }) => this.#conference.people.get(user).muted; // Last in line: who is not received is never heard to speak, and would never get a place.
+    return [...all('audio').sort((a, b) => isMuted(a) - isMuted(b)).slice(0, VOICES_MAX), ...[...all('screen'), ...all('camera')].slice(0, PICTURES_MAX)];
   }
 
   /** One connection for all that is sent; a track that takes another's place needs no new offer. */
@@ -227,6 +228,7 @@ class Job {
   #running = null;
   #isAsked = false;
   #isStopped = false;
+  #hasTold = false;
   #goOn = () => {};
 
   constructor(work, tell) { [this.#work, this.#tell] = [work, tell]; }
@@ -249,11 +251,15 @@ class Job {
       this.#isAsked = false;
       try {
         await this.#work();
-        if (failures > TOLD_AFTER) this.#tell(null);
+        if (this.#hasTold) this.#tell(null);
+        this.#hasTold = false;
         failures = 0;
       } catch (error) {
         const isFinal = ['MediaRefused', 'NotInRoom', 'Ended', 'Removed', 'Disposed'].includes(error.code);
-        if (!this.#isStopped && !(error instanceof StillMissing) && (isFinal || failures === TOLD_AFTER)) this.#tell(error.message);
+        if (!this.#isStopped && !(error instanceof StillMissing) && (isFinal || failures === TOLD_AFTER)) {
+          this.#hasTold = true;
+          this.#tell(error.message);
+        }
         if (isFinal) continue;
         this.#isAsked = true;
         const pause = RETRY_MS[Math.min(failures++, RETRY_MS.length - 1)];

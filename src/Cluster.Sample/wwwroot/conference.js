@@ -68,10 +68,13 @@ async function enter(name, withLobby) {
   const { items } = await conference.history(Math.max(0, conference.since - RECENT), RECENT);
   $('messages').prepend(...items.filter(item => item.kind === 'message' && item.seq <= conference.since).map(lineOf));
   $('text').focus();
-  await toggle('camera').catch(error => notice(error.message)); // Without a camera one sees and hears the others.
+  if (conference?.media.includes('camera')) await toggle('camera').catch(error => notice(error.message)); // Without a camera one sees and hears the others.
+  if (lacksMicrophone()) await toggle('audio').catch(error => notice(error.message));
 }
 
-/** Camera and microphone begin together; a screen comes and goes by itself. */
+function lacksMicrophone() { return conference?.media.includes('audio') && !own.has('audio'); }
+
+/** The microphone begins with the camera, so that the browser asks once, or alone; a screen comes and goes by itself. */
 async function toggle(kind) {
   if (!navigator.mediaDevices) throw new Error('This browser gives cameras and microphones only to pages of https or of localhost.');
   const isOn = own.has(kind);
@@ -81,10 +84,10 @@ async function toggle(kind) {
   } else {
     const stream = kind === 'screen'
       ? await navigator.mediaDevices.getDisplayMedia()
-      : await navigator.mediaDevices.getUserMedia({ video: { width: 640, height: 480 }, audio: !own.has('audio') });
-    const [picture] = stream.getVideoTracks();
-    own.set(kind, picture);
-    picture.addEventListener('ended', () => { if (own.get(kind) === picture) attempt(() => toggle(kind)); });
+      : await navigator.mediaDevices.getUserMedia({ video: kind === 'camera' && { width: 640, height: 480 }, audio: lacksMicrophone() });
+    const [track] = kind === 'audio' ? stream.getAudioTracks() : stream.getVideoTracks();
+    own.set(kind, track);
+    track.addEventListener('ended', () => { if (own.get(kind) === track) attempt(() => toggle(kind)); });
     if (stream.getAudioTracks().length > 0 && kind === 'camera') own.set('audio', stream.getAudioTracks()[0]);
   }
   if (!conference) { // He has left while the browser asked him.
@@ -92,7 +95,7 @@ async function toggle(kind) {
     own.clear();
     return;
   }
-  play(client.user, kind, isOn ? null : mirror(own.get(kind)));
+  if (kind !== 'audio') play(client.user, kind, isOn ? null : mirror(own.get(kind)));
   draw();
   await conference.streams.send({ audio: own.get('audio') ?? null, camera: own.get('camera') ?? null, screen: own.get('screen') ?? null });
 }
