@@ -11,7 +11,8 @@ internal sealed class VirtualCluster
     private readonly IPlacementPolicy _policy;
     private readonly Random _random;
     private readonly bool _moves;
-    private List<MediaNode> _nodes;
+    private readonly List<MediaNode> _nodes;
+    private int _reports;
 
     /// <param name="nodes">How many, all alike.</param>
     /// <param name="capacity">Of each.</param>
@@ -30,7 +31,7 @@ internal sealed class VirtualCluster
     /// <summary>How many people were in them.</summary>
     public int MovedPeople { get; private set; }
 
-    /// <summary>Conferences that have begun, or will.</summary>
+    /// <summary>Conferences that go on.</summary>
     public int Conferences => _calls.Count;
 
     /// <summary>A conference has ended that was like this.</summary>
@@ -40,7 +41,8 @@ internal sealed class VirtualCluster
             _typical[series] = Typical(series).With(people, MediaUse.Expected(people).Units);
     }
 
-    public void Make(Call call, DateTimeOffset now)
+    /// <summary>The first has come: only then a conference asks for a node.</summary>
+    public void Begin(Call call, DateTimeOffset now)
     {
         var series = ConferenceSeries.Of(call.Name);
         var size = call.IsAnnounced ? ExpectedSize.Said(call.People) : TypicalSize.Expect(series, Typical(series), Typical(ConferenceSeries.All), View(now));
@@ -49,7 +51,7 @@ internal sealed class VirtualCluster
         _calls[call.Name] = (call, MediaRoom.Of(decision, PeopleByZone.Unknown, null, now));
     }
 
-    /// <summary>Ends what is over, and has each node report and do what follows from that.</summary>
+    /// <summary>Ends what is over, and has the next node report and do what follows from that. What it knows of the others is as old as their reports.</summary>
     public void Report(DateTimeOffset now)
     {
         foreach (var (call, _) in _calls.Values.Where(c => c.Call.Ends <= now).ToList())
@@ -57,11 +59,11 @@ internal sealed class VirtualCluster
             _calls.Remove(call.Name);
             Learn(call.Name, call.People);
         }
-        foreach (var (call, room) in _calls.Values.ToList()) _calls[call.Name] = (call, room.Seen(MediaUse.Expected(call.PresentAt(now)), now));
-        _nodes = [.. _nodes.Select(n => n with { ReportedAt = now })];
+        var turn = _reports++ % _nodes.Count;
+        var node = _nodes[turn] = _nodes[turn] with { ReportedAt = now };
+        foreach (var (call, room) in _calls.Values.Where(c => c.Room.Life == node.Life).ToList()) _calls[call.Name] = (call, room.Seen(MediaUse.Expected(call.PresentAt(now)), now));
         if (!_moves) return;
-        foreach (var node in _nodes)
-            foreach (var conference in Balance.Leaving(node.Life, View(now), _policy)) Move(conference, now);
+        foreach (var conference in Balance.Leaving(node.Life, View(now), _policy)) Move(conference, now);
     }
 
     /// <summary>What each node really carries, in units.</summary>

@@ -1,21 +1,23 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Text;
 using System.Text.Json.Nodes;
 using ActorCluster.Client;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>What users wait for while a node is emptied: real processes with default settings, and rooms with ten members each beside those that are spoken in.</summary>
+/// <summary>What users wait for while a node is emptied: real processes with default settings, and for each of them <c>--rooms</c> rooms with ten members each beside those that are spoken in.</summary>
 internal static class Drains
 {
     private const int MembersOfEach = 10;
     private static readonly TimeSpan s_halfWay = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_deadline = TimeSpan.FromSeconds(30);
 
     /// <summary>The longest wait in each room that moves: what 99 of 100 do not exceed.</summary>
     public static async Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
     {
         await using var servers = await Servers.StartAsync(options.Nodes, folder.Path, postgres: null).ConfigureAwait(false);
-        var members = await Task.WhenAll(Enumerable.Range(0, MembersOfEach).Select(i => JoinAsync(servers, i, options.Rooms))).ConfigureAwait(false);
+        var members = await Task.WhenAll(Enumerable.Range(0, MembersOfEach * options.Nodes).Select(i => JoinAsync(servers, i, options.Rooms))).ConfigureAwait(false);
         var (waits, seconds) = (new List<double>(), new List<double>());
         for (var run = 0; run < options.Runs; run++)
         {
@@ -23,7 +25,7 @@ internal static class Drains
             var node = byAge[run % byAge.Count];
             servers.Speakers.Mark();
             var started = Stopwatch.GetTimestamp();
-            await servers.Nodes.DrainAsync(node, default).ConfigureAwait(false);
+            await DrainByDeadlineAsync(servers, node).ConfigureAwait(false);
             await servers.Nodes.WaitForEmptyAsync(node, default).ConfigureAwait(false);
             seconds.Add(Stopwatch.GetElapsedTime(started).TotalSeconds);
             var waited = await servers.WaitsAsync().ConfigureAwait(false);
@@ -37,9 +39,18 @@ internal static class Drains
         var (lost, errors) = await servers.EndAsync().ConfigureAwait(false);
         return new Figure("drain", waits.Order().ElementAt((int)(0.99 * waits.Count)), "ms")
         {
-            More = new Dictionary<string, double> { ["max_ms"] = waits.Max(), ["empty_after_s"] = seconds.Max(), ["taken_back_max_ms"] = back, ["lost"] = lost, ["errors"] = errors },
-            Config = new Dictionary<string, JsonNode?> { ["nodes"] = options.Nodes, ["runs"] = options.Runs, ["rooms"] = options.Rooms + Servers.SpokenRooms, ["members"] = options.Rooms * MembersOfEach },
+            More = new Dictionary<string, double> { ["max_ms"] = waits.Max(), ["empty_after_s"] = seconds.Max(), ["deadline_s"] = s_deadline.TotalSeconds, ["waits"] = waits.Count, ["taken_back_max_ms"] = back, ["lost"] = lost, ["errors"] = errors },
+            Config = new Dictionary<string, JsonNode?> { ["nodes"] = options.Nodes, ["runs"] = options.Runs, ["rooms"] = (options.Rooms * options.Nodes) + Servers.SpokenRooms, ["members"] = options.Rooms * members.Length },
         };
+    }
+
+    private static async Task DrainByDeadlineAsync(Servers servers, int index)
+    {
+        var node = servers.Nodes[index];
+        using var http = new HttpClient();
+        using var order = new StringContent(string.Create(CultureInfo.InvariantCulture, $$"""{"within":{{s_deadline.TotalSeconds}}}"""), Encoding.UTF8, "application/json");
+        using var answer = await http.PostAsync(new Uri(node.Clients, $"/cluster/nodes/{node.Name}/drain?user=operator"), order).ConfigureAwait(false);
+        answer.EnsureSuccessStatusCode();
     }
 
     /// <summary>The longest wait of anybody while a node is emptied, taken back half-way, and gets its share again.</summary>
@@ -58,7 +69,7 @@ internal static class Drains
     {
         var client = new ClusterClient(new ClusterClientOptions { Hosts = [servers.Nodes[number % servers.Nodes.Count].Clients], User = string.Create(CultureInfo.InvariantCulture, $"member{number}") });
         await client.ConnectAsync().ConfigureAwait(false);
-        for (var room = 0; room < rooms; room++) await client.JoinAsync(string.Create(CultureInfo.InvariantCulture, $"room-{room}")).ConfigureAwait(false);
+        for (var room = 0; room < rooms; room++) await client.JoinAsync(string.Create(CultureInfo.InvariantCulture, $"room-{number / MembersOfEach}-{room}")).ConfigureAwait(false);
         return client;
     }
 }

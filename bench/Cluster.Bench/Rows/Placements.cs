@@ -11,6 +11,7 @@ internal static class Placements
     private const int BurstSize = 200;
 
     private static readonly DateTimeOffset s_midnight = DateTimeOffset.UnixEpoch;
+    private static readonly TimeSpan s_reportEvery = TimeSpan.FromSeconds(10);
 
     /// <summary>In both scenes: the highest load that any node has at any moment, by the least that a perfect spread would need.</summary>
     public static Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
@@ -20,19 +21,23 @@ internal static class Placements
         var (moves, moved) = (0, 0);
         foreach (var (scene, capacity, play) in new (string, double, Func<IReadOnlyList<Meeting>, int, VirtualCluster, double>)[] { ("burst", 32, Burst), ("day", 52, Day) }) // At the fullest moment three quarters of it are needed.
         {
-            foreach (var (name, policy, mayMove) in new (string, Func<Random, IPlacementPolicy>, bool)[]
+            foreach (var (name, policy, mayMove, larger) in new (string, Func<Random, IPlacementPolicy>, bool, double)[]
             {
-                ("", _ => WeightedParticipants.Instance, true), ("_no_moves", _ => WeightedParticipants.Instance, false), ("_round_robin", _ => new RoundRobin(), false),
-                ("_least_conferences", _ => LeastConferences.Instance, false), ("_two_choices", random => new TwoChoices(random), false),
+                ("", _ => WeightedParticipants.Instance, true, 1),
+                ("_double_capacity", _ => WeightedParticipants.Instance, true, 2), // Nothing leaves a node that is half idle.
+                ("_no_moves", _ => WeightedParticipants.Instance, false, 1),
+                ("_round_robin", _ => new RoundRobin(), false, 1),
+                ("_least_conferences", _ => LeastConferences.Instance, false, 1),
+                ("_two_choices", random => new TwoChoices(random), false, 1),
             })
             {
                 var ratios = new List<double>();
                 for (var seed = 1; seed <= options.Runs; seed++)
                 {
                     var random = new Random(seed);
-                    var cluster = new VirtualCluster(Nodes, capacity, policy(random), random, mayMove);
+                    var cluster = new VirtualCluster(Nodes, capacity * larger, policy(random), random, mayMove);
                     ratios.Add(play(meetings, seed, cluster));
-                    if (mayMove) (moves, moved) = (Math.Max(moves, cluster.Moves), Math.Max(moved, cluster.MovedPeople));
+                    if (name.Length == 0) (moves, moved) = (Math.Max(moves, cluster.Moves), Math.Max(moved, cluster.MovedPeople));
                 }
                 figures[scene + name] = ratios.Max();
                 if (!options.Json) Console.Error.WriteLine($"{scene + name}: worst {ratios.Max():0.000}, median {Window.Median(ratios):0.000}");
@@ -59,9 +64,9 @@ internal static class Placements
         var calls = drawn.Take(BurstSize).Select((meeting, i) =>
         {
             var begins = s_midnight.AddMinutes(10 + ((double)i / BurstSize));
-            return (Made: begins.AddMinutes(-10), new Call($"{meeting.Series}-{i}", begins, s_midnight.AddMinutes(30), meeting.People, IsAnnounced: random.Next(2) == 0));
+            return new Call($"{meeting.Series}-{i}", begins, s_midnight.AddMinutes(30), meeting.People, IsAnnounced: random.Next(2) == 0);
         });
-        return Play(calls, TimeSpan.FromSeconds(10), cluster);
+        return Play(calls, cluster);
     }
 
     /// <summary>All meetings whose start and end are known, laid over one day. Nothing is known at its beginning; each is made when it begins, and half of them say how many will come.</summary>
@@ -73,21 +78,21 @@ internal static class Placements
         var calls = timed.Select((meeting, i) =>
         {
             var begins = s_midnight + meeting.Start.TimeOfDay;
-            return (Made: begins, new Call($"{meeting.Series}-{i}", begins, begins + meeting.Length!.Value, meeting.People, IsAnnounced: random.Next(2) == 0));
+            return new Call($"{meeting.Series}-{i}", begins, begins + meeting.Length!.Value, meeting.People, IsAnnounced: random.Next(2) == 0);
         });
-        return Play(calls.OrderBy(c => c.Made), TimeSpan.FromSeconds(10), cluster);
+        return Play(calls.OrderBy(c => c.Begins), cluster);
     }
 
     /// <returns>The highest load of one node, by the highest that all would have if each moment's load were spread evenly: no order of placing and moving can do with less.</returns>
-    private static double Play(IEnumerable<(DateTimeOffset Made, Call Call)> calls, TimeSpan reports, VirtualCluster cluster)
+    private static double Play(IEnumerable<Call> calls, VirtualCluster cluster)
     {
-        var (waiting, highest, least) = (new Queue<(DateTimeOffset Made, Call Call)>(calls), 0.0, 0.0);
-        for (var now = s_midnight; waiting.Count + cluster.Conferences > 0; now += reports)
+        var (waiting, highest, least) = (new Queue<Call>(calls), 0.0, 0.0);
+        for (var now = s_midnight; waiting.Count + cluster.Conferences > 0; now += s_reportEvery / Nodes)
         {
-            while (waiting.TryPeek(out var next) && next.Made <= now) cluster.Make(waiting.Dequeue().Call, now);
-            cluster.Report(now);
-            var units = cluster.Units(now);
+            while (waiting.TryPeek(out var next) && next.Begins <= now) cluster.Begin(waiting.Dequeue(), now);
+            var units = cluster.Units(now); // Before the report: a node has carried the load that it then sheds.
             (highest, least) = (Math.Max(highest, units.Max()), Math.Max(least, units.Average()));
+            cluster.Report(now);
         }
         return highest / least;
     }
