@@ -5,7 +5,7 @@ here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
 cd "$here" || exit 2
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 
-if ! { dotnet restore Programs --locked-mode -v quiet && dotnet build Programs -c Release --no-restore -v quiet --nologo; }; then
+if ! { dotnet build ../src/Cluster.Cli -c Release -v quiet --nologo && dotnet restore Programs --locked-mode -v quiet && dotnet build Programs -c Release --no-restore -v quiet --nologo; }; then
   echo "FAILED  programs written for a released build compile; what the compiler says stands above"
   echo "0 passed, 1 failed"
   exit 1
@@ -15,7 +15,7 @@ out=bin/Release/net10.0
 classic=$(dirname -- "$here")/classic/src
 sample=$classic/Cluster.Sample/$out/Cluster.Sample.dll
 successor=$(dirname -- "$here")/src/Cluster.Sample/$out/Cluster.Sample.dll
-tool=$classic/Cluster.Cli/$out/ActorCluster.Cli.dll
+tool=$(dirname -- "$here")/src/Cluster.Cli/$out/actorcluster.dll
 log=$(mktemp -d) || exit 2
 trap 'rm -rf "$log"' EXIT
 
@@ -28,7 +28,7 @@ run() {
 
 # Two at a time: most of them wait most of the time.
 {
-  run stores stores "$sample" "$tool" "$successor"
+  run stores stores "$sample" "$(dirname -- "$tool")/former/ActorCluster.Cli.dll" "$successor"
   run readme-server "$here/Server/$out/Promise.Server.dll"
   run api api "Programs/$out" "Server/$out"
 } >"$log/beside" 2>&1 &

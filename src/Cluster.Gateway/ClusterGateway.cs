@@ -177,8 +177,10 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private void Tick()
     {
         var now = Now;
+        var away = _node.IsStranded ? GoAway("This node has lost the store and other nodes.") : null;
         foreach (var (session, _) in _sessions)
         {
+            if (away is not null) _ = session.GoAwayAsync(away, GoAwayLimit);
             try { session.Tick(now); }
             catch (Exception cause) { _log.SessionFailed(cause, session.User); } // On a timer's thread it would end the process, and with it everybody's session.
         }

@@ -41,7 +41,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public ImmutableArray<ChatNode> Nodes => _node.Nodes;
 
-    private long NowMs => _time.GetTimestamp() * 1_000 / _time.TimestampFrequency;
+    private long NowMs => (long)_time.GetElapsedTime(0).TotalMilliseconds;
 
     /// <summary>The node is in.</summary>
     /// <param name="system">Its system.</param>
@@ -122,7 +122,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         if (_life is not { } life) return false;
         try
         {
-            await JournalStore.Of(life.System).Writer.WriteAsync(new StatementWork(_journal.Rows.Read(room, user, seq), CancellationToken.None)).ConfigureAwait(false);
+            await JournalStore.Of(life.System).WriteAsync(new StatementWork(_journal.Rows.Read(room, user, seq), CancellationToken.None)).ConfigureAwait(false);
             return true;
         }
         catch (Exception e) when (IsOfTheStore(e))

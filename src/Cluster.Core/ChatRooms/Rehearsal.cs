@@ -30,7 +30,7 @@ internal static class Rehearsal
             using var over = new CancellationTokenSource(Patience);
             var store = JournalStore.Of(system);
             // In this order: the last snapshot may be under way, and is saved with its event or not at all.
-            await store.Writer.WriteAsync(new StatementWork(
+            await store.WriteAsync(new StatementWork(
                 $"DELETE FROM {store.Address.Table(JournalSchema.Journal)} WHERE persistence_id = @id; DELETE FROM {store.Address.Table(JournalSchema.Snapshots)} WHERE persistence_id = @id; DELETE FROM {store.Address.Table(RoomSchema.Members)} WHERE room = @id",
                 [("id", RoomJournal.IdOf(room))], over.Token)).ConfigureAwait(false);
         }

@@ -1,32 +1,34 @@
 using System.Collections.Immutable;
-using System.Data.Common;
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
-using Microsoft.Data.Sqlite;
 using Npgsql;
 
 namespace ActorCluster.Controller;
 
 /// <summary>The rows of <c>ac_controller</c>, and who has which. Each change of a row is one statement that holds only if the row is as it was seen: of two hosts the first wins.</summary>
 /// <remarks>Thread-safe. Has a connection of its own, since decisions about lives may take seconds.</remarks>
-internal sealed class ControllerStore(StoreAddress store) : IAsyncDisposable
+internal sealed class ControllerStore : IAsyncDisposable
 {
-    private readonly SemaphoreSlim _turn = new(1);
-    private readonly WriteTurn _writers = new(store);
-    private readonly string _rows = store.Table("ac_controller");
-    private readonly string _hosts = store.Table("ac_controller_host");
-    private readonly string _lives = store.Table("ac_life");
-    private readonly string _isMember = $"EXISTS (SELECT 1 FROM {store.Table("ac_life")} WHERE id = @life AND state = 'In')";
-    private DbConnection? _connection;
-    private bool _isClosed;
+    private readonly StoreLine _line;
+    private readonly string _rows;
+    private readonly string _hosts;
+    private readonly string _lives;
+    private readonly string _isMember;
+
+    public ControllerStore(StoreAddress store)
+    {
+        _line = new StoreLine(store, store.IsPostgres ? ReadTimelineAsync : null);
+        (_rows, _hosts, _lives) = (store.Table("ac_controller"), store.Table("ac_controller_host"), store.Table("ac_life"));
+        _isMember = $"EXISTS (SELECT 1 FROM {_lives} WHERE id = @life AND state = 'In')";
+    }
 
     /// <summary>Of the database that answered last: changes where a standby has taken its place, which breaks each connection; empty where that cannot be told.</summary>
     public string Timeline { get; private set; } = "";
 
     /// <exception cref="StoreAwayException">The store did not answer.</exception>
-    public Task<ImmutableArray<ControllerRow>> ReadAsync() => CallAsync(async connection =>
+    public Task<ImmutableArray<ControllerRow>> ReadAsync() => _line.ReadAsync(async db =>
     {
-        await using var command = Command(connection, $"SELECT c.name, node, c.life, token, renewal, wanted, timeline, h.life FROM {_rows} c LEFT JOIN {_hosts} h ON h.name = c.name ORDER BY c.name, h.life");
+        await using var command = db.Command($"SELECT c.name, node, c.life, token, renewal, wanted, timeline, h.life FROM {_rows} c LEFT JOIN {_hosts} h ON h.name = c.name ORDER BY c.name, h.life");
         await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
         var rows = ImmutableArray.CreateBuilder<ControllerRow>();
         while (await reader.ReadAsync().ConfigureAwait(false))
@@ -75,74 +77,13 @@ internal sealed class ControllerStore(StoreAddress store) : IAsyncDisposable
     public Task<bool> WantAsync(ControllerRow seen, string node) =>
         ChangeAsync($"UPDATE {_rows} SET wanted = @to WHERE name = @name AND token = @token AND wanted = @before", ("name", seen.Name), ("token", seen.Token), ("before", seen.Wanted), ("to", node));
 
-    public async ValueTask DisposeAsync()
-    {
-        await _turn.WaitAsync().ConfigureAwait(false);
-        _isClosed = true;
-        if (_connection is not null) await _connection.DisposeAsync().ConfigureAwait(false);
-        _connection = null;
-        _writers.Dispose();
-        _turn.Release();
-    }
+    public ValueTask DisposeAsync() => _line.DisposeAsync();
 
-    private static DbCommand Command(DbConnection connection, string sql, params (string Name, object Value)[] values)
-    {
-        var command = connection.CreateCommand();
-        command.CommandText = sql;
-        foreach (var (name, value) in values)
-        {
-            var parameter = command.CreateParameter();
-            (parameter.ParameterName, parameter.Value) = (name, value);
-            command.Parameters.Add(parameter);
-        }
-        return command;
-    }
+    private async Task<bool> ChangeAsync(string sql, params (string Name, object? Value)[] values) => await _line.WriteAsync(db => db.RunAsync(sql, values)).ConfigureAwait(false) > 0;
 
-    private Task<bool> ChangeAsync(string sql, params (string Name, object Value)[] values) => CallAsync(async connection =>
+    private async Task ReadTimelineAsync(StoreSession db)
     {
-        await _writers.EnterAsync().ConfigureAwait(false);
-        await using var command = Command(connection, sql, values);
-        return await command.ExecuteNonQueryAsync().ConfigureAwait(false) > 0;
-    });
-
-    private async Task<T> CallAsync<T>(Func<DbConnection, Task<T>> call)
-    {
-        await _turn.WaitAsync().ConfigureAwait(false);
-        try
-        {
-            ObjectDisposedException.ThrowIf(_isClosed, this);
-            return await call(_connection ??= await OpenAsync().ConfigureAwait(false)).ConfigureAwait(false);
-        }
-        catch (Exception cause) when (cause is DbException or IOException or TimeoutException or InvalidOperationException or System.Net.Sockets.SocketException)
-        {
-            if (_connection is not null) await _connection.DisposeAsync().ConfigureAwait(false);
-            _connection = null;
-            throw new StoreAwayException(cause.Message, cause);
-        }
-        finally
-        {
-            _writers.Leave();
-            _turn.Release();
-        }
-    }
-
-    private async Task<DbConnection> OpenAsync()
-    {
-        DbConnection connection = store.IsPostgres
-            ? new NpgsqlConnection(PostgresMeetingPlace.Lasting(store.ConnectionString))
-            : new SqliteConnection(new SqliteConnectionStringBuilder(store.ConnectionString) { Pooling = false, DefaultTimeout = 2 }.ConnectionString);
-        try
-        {
-            await connection.OpenAsync().ConfigureAwait(false);
-            await using var first = Command(connection, store.IsPostgres ? "SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)" : "PRAGMA busy_timeout = 1000");
-            try { Timeline = await first.ExecuteScalarAsync().ConfigureAwait(false) as string ?? ""; }
-            catch (PostgresException) { Timeline = ""; } // Some services keep it to themselves. A standby is none that can be written to, and shows that at the first change.
-            return connection;
-        }
-        catch
-        {
-            await connection.DisposeAsync().ConfigureAwait(false);
-            throw;
-        }
+        try { Timeline = (await db.ReadAsync(row => row.GetString(0), "SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)").ConfigureAwait(false))[0]; }
+        catch (PostgresException) { Timeline = ""; } // Some services keep it to themselves. A standby is none that can be written to, and shows that at the first change.
     }
 }

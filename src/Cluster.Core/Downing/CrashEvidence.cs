@@ -7,11 +7,15 @@ namespace ActorCluster.Downing;
 /// <summary>Tells of addresses whose connection broke or that are not reached: no proof of a death, but the moment to look for one.</summary>
 internal sealed class CrashEvidence : ReceiveActor
 {
-    public CrashEvidence(Action<Address> suspect)
+    public CrashEvidence(Action<Address> suspect, Action<Address> shunned)
     {
         Receive<DisassociatedEvent>(e => suspect(e.RemoteAddress));
         Receive<AssociationErrorEvent>(e => suspect(e.RemoteAddress));
-        Receive<ThisActorSystemQuarantinedEvent>(e => suspect(e.RemoteAddress));
+        Receive<ThisActorSystemQuarantinedEvent>(e =>
+        {
+            suspect(e.RemoteAddress);
+            shunned(e.RemoteAddress);
+        });
         Receive<ClusterEvent.UnreachableMember>(e => suspect(e.Member.Address));
         Receive<ClusterEvent.CurrentClusterState>(_ => { });
     }

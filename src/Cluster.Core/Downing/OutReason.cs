@@ -14,4 +14,7 @@ internal enum OutReason
 
     /// <summary>A member does not hear it.</summary>
     CutOff,
+
+    /// <summary>It runs a shard that another member runs too.</summary>
+    Twin,
 }

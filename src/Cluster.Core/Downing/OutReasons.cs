@@ -8,6 +8,7 @@ internal static class OutReasons
         OutReason.Dead => "its process has ended",
         OutReason.Silent => "it was silent for too long",
         OutReason.Lost => "it is frozen, or has lost both its links and the store",
+        OutReason.Twin => "it ran a shard that another member ran too",
         _ => "other members did not hear it",
     };
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorCluster.Downing;
+using ActorCluster.Leases;
 using ActorCluster.Shards;
 using Akka.Configuration;
 
@@ -13,6 +14,11 @@ internal static class AkkaDefaults
         _ = NodeLink.TryParse(options.Node.Link, out var link);
         var roles = string.Join(", ", ClusterOptions.Split(options.Node.Roles).Select(r => $"\"{r.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\""));
         return ConfigurationFactory.ParseString(string.Create(CultureInfo.InvariantCulture, $$"""
+            {{StoreLease.ConfigPath}} {
+              lease-class = "{{typeof(StoreLease).AssemblyQualifiedName}}"
+              heartbeat-interval = 1s
+              heartbeat-timeout = 12s
+            }
             akka {
               actor.provider = cluster
               remote {
@@ -22,7 +28,7 @@ internal static class AkkaDefaults
                 transport-failure-detector {
                   heartbeat-interval = 200ms
                   # After an outage of the network the kernel may try an old connection again only after half a minute; a new one is there at once.
-                  acceptable-heartbeat-pause = 4s
+                  acceptable-heartbeat-pause = {{(long)options.Downing.HeartbeatPause.TotalMilliseconds + 2_000}}ms
                 }
                 dot-netty.tcp {
                   hostname = "{{link.Host}}"
@@ -45,10 +51,10 @@ internal static class AkkaDefaults
                 leader-actions-interval = 200ms
                 unreachable-nodes-reaper-interval = 200ms
                 failure-detector {
-                  heartbeat-interval = 500ms
+                  heartbeat-interval = {{(long)options.Downing.Heartbeat.TotalMilliseconds}}ms
                   # By the clock alone: the default one is the slower the less even heartbeats were, and a node that finds one of two lost before the other takes itself for the larger side.
                   implementation-class = "Akka.Remote.DeadlineFailureDetector, Akka.Remote"
-                  acceptable-heartbeat-pause = 2s
+                  acceptable-heartbeat-pause = {{(long)options.Downing.HeartbeatPause.TotalMilliseconds}}ms
                   # Each node judges by what it hears itself, so it must listen to all.
                   monitored-by-nr-of-members = 100
                 }

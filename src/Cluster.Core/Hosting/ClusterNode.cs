@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
-using System.Security.Cryptography;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Controller;
+using ActorCluster.Diagnosis;
 using ActorCluster.Downing;
 using ActorCluster.Media;
 using ActorCluster.Media.Janus;
@@ -48,9 +48,9 @@ internal sealed class ClusterNode : INodeView
 
     public ClusterNode(ClusterOptions options, ImmutableArray<string> ignored)
     {
-        (Options, _ignored, Store) = (options, ignored, StoreLocation.Of(options.Store));
+        (Options, _ignored, Store) = (options, ignored, StoreLocation.Of(options.Store) with { Reach = options.Store.Reach });
         Secret = new ClusterSecret(options.Secrets);
-        Times = Store.IsPostgres ? NodeTimes.Default with { DoubtAfter = NodeTimes.Default.LocksBackWithin, SuspectedAfter = TimeSpan.FromSeconds(2) } : NodeTimes.Default;
+        Times = NodeTimes.Of(options.Downing, Store.IsPostgres) with { StoreMissedMax = options.Node.FrozenMax };
         _roomSettings = new ChatRoomSettings
         {
             AskTimeout = options.Limits.AskTimeout,
@@ -106,6 +106,15 @@ internal sealed class ClusterNode : INodeView
     /// <summary>Null before it runs.</summary>
     public ActorSystem? System => _system;
 
+    /// <summary>By what it judges a cut, once the actor system runs.</summary>
+    public DowningRules Rules { get; private set; } = DowningRules.Default;
+
+    /// <summary>Null before the actor system runs.</summary>
+    public Witnesses? Witnesses { get; private set; }
+
+    /// <summary>Null before this node is a member.</summary>
+    public Doctor? Doctor { get; private set; }
+
     /// <summary>How this life ended by itself; null while it has not.</summary>
     public NodeEnd? End => _end;
 
@@ -132,7 +141,7 @@ internal sealed class ClusterNode : INodeView
             return
             [
                 .. _cluster.State.Members.Where(m => m.Status == MemberStatus.Up).OrderBy(m => m, Member.AgeOrdering)
-                    .Select(m => rows.FirstOrDefault(l => l.Uid == m.UniqueAddress.Uid && l.Address == m.Address.ToString()))
+                    .Select(m => rows.FirstOrDefault(l => l.Is(m.UniqueAddress)))
                     .OfType<Life>().Select(l => new ChatNode(l.Name, l.Url)),
             ];
         }
@@ -188,7 +197,7 @@ internal sealed class ClusterNode : INodeView
 
     private async Task JoinAsync(ActorSystem system, IDependencyResolver services, ILogger log, IHostApplicationLifetime? host)
     {
-        Say(log);
+        foreach (var key in _ignored) log.Ignored(key);
         ControllerExtensions.RefuseUnknown(Settings, ControllerSetups);
         _cluster = Cluster.Get(system);
         if (!_cluster.SelfAddress.Protocol.EndsWith("ssl.tcp", StringComparison.Ordinal))
@@ -200,19 +209,18 @@ internal sealed class ClusterNode : INodeView
         await StorePreparation.RunAsync(Store, former, waits => Waits(log, waits), new KnownStore(Options.Data, Store), stop).ConfigureAwait(false);
         Chat.FormerNames = former.Renamed;
         _waitsFor = null;
-        var life = new NodeLife(
-            system, Store.IsPostgres ? new PostgresMeetingPlace(Store, Times) : new SqliteMeetingPlace(Store), Row(_cluster), Shared(), Secret.Marks, Times, Options.Node.FrozenMax, log);
-        system.ActorOf(Props.Create(() => new CrashEvidence(life.Suspect)), "crash-evidence");
+        var rehearsed = HasChatRooms ? Rehearsal.RunAsync(system, OwnRoom, _roomJournal) : Task.CompletedTask;
+        var life = NewLife(system, services.GetService<ISplitBrainResolver>(), rehearsed, log);
+        system.ActorOf(Props.Create(() => new CrashEvidence(life.Suspect, life.Shunned)), "crash-evidence");
         system.ActorOf(Props.Create<RemovalEcho>(), "removal-echo");
         life.StoreWentBack += _roomJournal.WentBack;
-        _roomJournal.IsAway = () => life.StoreFault is not null;
+        _roomJournal.IsAway = () => life.StoreFault is not null || Doctor is { IsUnfenced: true };
         StopInOrder(system, life, host);
         _gate.Guard(system, _cluster);
         host?.ApplicationStopping.Register(_gate.Open);
         Shards = new ShardCensus(system);
         _life = life;
         life.Start();
-        var rehearsed = HasChatRooms ? Rehearsal.RunAsync(system, OwnRoom, _roomJournal) : Task.CompletedTask; // While it joins.
         _ = EndWithLifeAsync(system, life, host);
         await Task.WhenAny(life.Joined, life.Ended).WaitAsync(stop).ConfigureAwait(false);
         if (!life.Joined.IsCompleted)
@@ -226,6 +234,10 @@ internal sealed class ClusterNode : INodeView
             HasChatRooms ? await ChatRoomRegion.StartAsync(system, _roomSettings, _roomJournal, NewPlacement(), Chat.Notice).ConfigureAwait(false) : null,
             HasPresence ? await PresenceRegion.StartAsync(system, _roomSettings.Role, _presenceStore, NewPlacement()).ConfigureAwait(false) : null,
             HasConferences ? await ConferenceRegion.StartAsync(system, _roomSettings, _roomJournal, NewPlacement(), Chat.Notice, MediaOf(services)).ConfigureAwait(false) : null);
+        Doctor = new Doctor(
+            system, life, Store, [ChatRoomRegion.TypeName, PresenceRegion.TypeName, ConferenceRegion.TypeName],
+            members => SettingsExam.OfAkka(system.Settings.Config, members.Count).Concat(SettingsExam.OfDowning(Options.Downing, Rules.Resolver, members)), log);
+        await Doctor.StartAsync(Times.ExaminedEvery).ConfigureAwait(false);
         if (HasChatRooms) Files.KeepTidy();
         if (HasConferences) Keep(system, services, life);
         _isTriedOut = await TryOutAsync(life, host).ConfigureAwait(false);
@@ -283,31 +295,21 @@ internal sealed class ClusterNode : INodeView
         return _stopped.Value;
     }
 
-    private void Say(ILogger log)
-    {
-        foreach (var key in _ignored) log.Ignored(key);
-        if (Options.Downing.Strategy != KeepMajority.Name) log.StrategyNotThere(Options.Downing.Strategy, KeepMajority.Name);
-    }
-
     private void Waits(ILogger log, string reason)
     {
         if (_waitsFor is null) log.Waits(reason);
         _waitsFor = reason;
     }
 
-    private Life Row(Cluster cluster) => new()
+    private NodeLife NewLife(ActorSystem system, ISplitBrainResolver? own, Task warm, ILogger log)
     {
-        Id = BitConverter.ToInt64(RandomNumberGenerator.GetBytes(8)) & long.MaxValue,
-        Name = Options.Node.Name,
-        Address = cluster.SelfAddress.ToString(),
-        Uid = cluster.SelfUniqueAddress.Uid,
-        Url = Options.Node.Clients,
-        Roles = Options.Node.Roles,
-        Zone = Options.Node.Zone,
-        Capacity = Options.Node.Capacity,
-    };
-
-    private SharedSettings Shared() => new(ImmutableSortedDictionary<string, string>.Empty.Add("Cluster:Downing:Strategy", KeepMajority.Name));
+        Witnesses = new Witnesses(Options.Downing.WitnessList, log);
+        system.RegisterOnTermination(Witnesses.Dispose);
+        Rules = DowningRules.Of(Options.Downing, own) with { WitnessesSeen = Witnesses.SeenWithin };
+        var place = MeetingPlace.At(Store, Times);
+        var self = ActorCluster.Nodes.Life.Of(_cluster!, Options.Node.Name) with { Url = Options.Node.Clients, Zone = Options.Node.Zone, Capacity = Options.Node.Capacity };
+        return new NodeLife(system, place, self, new Joining(system, _cluster!, place, self, Rules.Shared(Options.Downing), Secret.Marks, Options, warm), Rules, Times, log);
+    }
 
     private void StopInOrder(ActorSystem system, NodeLife life, IHostApplicationLifetime? host)
     {

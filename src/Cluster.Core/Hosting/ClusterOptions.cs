@@ -88,13 +88,9 @@ public sealed class StoreOptions
     /// <summary>Connection string of a PostgreSQL database, for nodes on several machines: <c>Host=db1;Username=chat;Password=...;Database=chat</c>. Its <c>Search Path</c> names the schema,
     /// <c>actorcluster</c> by default.</summary>
     public string Postgres { get; set; } = "";
-}
 
-/// <summary>Who goes on after a cut. The store lets only one side; the strategy says how long a side waits before it tries.</summary>
-public sealed class DowningOptions
-{
-    /// <summary><c>keep-majority</c>: the side with more of the members, or with the oldest where both have half.</summary>
-    public string Strategy { get; set; } = ActorCluster.Downing.KeepMajority.Name;
+    /// <inheritdoc cref="Persistence.StoreAddress.Reach" />
+    internal Func<Task> Reach { get; set; } = static () => Task.CompletedTask;
 }
 
 /// <summary>Which node's media server a conference uses. The same on every node.</summary>

@@ -8,7 +8,18 @@ namespace ActorCluster.Hosting;
 /// <summary>Looks at all settings and says of each that cannot be: key, value and mend.</summary>
 internal static class ClusterOptionsValidator
 {
-    public static ImmutableArray<string> Faults(ClusterOptions options) => [.. Node(options), .. Cluster(options), .. Bounds(options), .. MediaOptionsValidator.Faults(options.Media)];
+    public static ImmutableArray<string> Faults(ClusterOptions options) =>
+        [.. Node(options), .. Cluster(options), .. Bounds(options), .. DowningOptionsValidator.Faults(options.Downing, options.HostList), .. MediaOptionsValidator.Faults(options.Media)];
+
+    public static IEnumerable<string> Store(StoreOptions store)
+    {
+        if (store.Sqlite.Length > 0 && store.Postgres.Length > 0)
+            yield return $"Cluster:Store has both Sqlite ({store.Sqlite}) and Postgres; a cluster has one store. Remove one.";
+        else if (store.Sqlite.Length == 0 && store.Postgres.Length == 0)
+            yield return "Cluster:Store is empty; set Cluster:Store:Sqlite to the path of the SQLite file that all nodes of one machine share, or Cluster:Store:Postgres to the connection string of a database that all machines reach.";
+        else if (StoreLocation.Fault(store) is { } fault)
+            yield return fault;
+    }
 
     private static IEnumerable<string> Node(ClusterOptions options)
     {
@@ -35,12 +46,7 @@ internal static class ClusterOptionsValidator
             yield return $"Cluster:Origins has '{origin}'; give http or https origins, for example https://chat.example.com.";
         if (string.IsNullOrWhiteSpace(options.Data))
             yield return "Cluster:Data is empty; give a folder on a local file system, for example data.";
-        if (options.Store.Sqlite.Length > 0 && options.Store.Postgres.Length > 0)
-            yield return $"Cluster:Store has both Sqlite ({options.Store.Sqlite}) and Postgres; a cluster has one store. Remove one.";
-        else if (options.Store.Sqlite.Length == 0 && options.Store.Postgres.Length == 0)
-            yield return "Cluster:Store is empty; set Cluster:Store:Sqlite to the path of the SQLite file that all nodes of one machine share, or Cluster:Store:Postgres to the connection string of a database that all machines reach.";
-        else if (StoreLocation.Fault(options.Store) is { } fault)
-            yield return fault;
+        foreach (var fault in Store(options.Store)) yield return fault;
         if (PlacementRules.PolicyOf(options.Placement.Policy) is null)
             yield return $"Cluster:Placement:Policy is '{options.Placement.Policy}'; give {string.Join(" or ", PlacementRules.Policies.Select(p => p.Name))}. One of your own is a service of the program.";
         if (ZoneLinks.Parse(options.Placement.Links) is null)

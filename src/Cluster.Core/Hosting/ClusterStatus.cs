@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorCluster.Diagnosis;
 
 namespace ActorCluster.Hosting;
 
@@ -28,7 +29,11 @@ public sealed record ClusterStatus(
     string Node, long Incarnation, string Mode, string Store, string? StoreFault, long View, ImmutableArray<MemberStatusLine> Members, ImmutableArray<ShardStatusLine> Shards,
     ImmutableArray<SingletonStatus> Singletons,
     ImmutableArray<string> JoinBlockedBy, ImmutableArray<string> LastDecisions, string? LastEnd, int ActiveEntities, int UncommittedRows, ImmutableArray<WitnessStatusLine> Witnesses,
-    ImmutableArray<BrokenLinkLine> BrokenLinks, SettingsStatus Settings, int FailingTimers, ImmutableArray<string> LacksAssentOf, double PoolDelaySeconds, string? PolicyFault = null);
+    ImmutableArray<BrokenLinkLine> BrokenLinks, SettingsStatus Settings, int FailingTimers, ImmutableArray<string> LacksAssentOf, double PoolDelaySeconds, string? PolicyFault = null)
+{
+    /// <summary>What this node has found wrong with itself, the store or the settings; faults first.</summary>
+    public ImmutableArray<Finding> Findings { get; init; } = [];
+}
 
 /// <summary>One member.</summary>
 /// <param name="Name">Node name.</param>

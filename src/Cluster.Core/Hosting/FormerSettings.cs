@@ -6,8 +6,7 @@ internal static class FormerSettings
     private static readonly string[] s_keys =
     [
         "AllowPlaintext", "Times", "Node:ControlLink", "Node:ExitWithin", "Limits:Mailbox", "Limits:FrameBytes", "Retention:Logs", "Retention:DownMembers",
-        "Downing:Minority", "Downing:Unstable", "Downing:Role", "Downing:QuorumSize", "Downing:DownIfAlone", "Downing:Referee", "Downing:RefereeVoters", "Downing:Witnesses",
-        "Downing:WitnessQuorum", "Downing:Strict", "Downing:BrokenEdges", "Downing:Failsafe",
+        "Downing:Unstable", "Downing:BrokenEdges", "Downing:Failsafe",
     ];
 
     /// <param name="key">Below the section, as <c>Node:ControlLink</c>.</param>

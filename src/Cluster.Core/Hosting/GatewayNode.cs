@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using ActorCluster.ChatRooms;
 using ActorCluster.Controller;
+using ActorCluster.Diagnosis;
+using ActorCluster.Downing;
 using ActorCluster.Nodes;
 
 namespace ActorCluster.Hosting;
@@ -28,12 +30,17 @@ internal sealed class GatewayNode(ClusterNode node, IControllers controllers) : 
 
     public NodeReadiness Readiness => node.State switch
     {
-        HostState.Serving => new NodeReadiness(true, "ready"),
+        _ when node.End is null && Findings is [{ IsFault: true } fault, ..] => new NodeReadiness(false, fault.Text),
+        HostState.Serving => new NodeReadiness(true, Findings is [var warning, ..] ? $"ready, but: {warning.Text}" : "ready"),
         HostState.StoreAway => new NodeReadiness(false, $"the store is out of reach ({node.Life?.StoreFault})"),
         _ when node.End is { } end => new NodeReadiness(false, $"this life has ended: {end.Reason}"),
         _ when node.WaitsFor is { } reason => new NodeReadiness(false, $"joining: {reason}"),
         _ => new NodeReadiness(false, node.IsStopping ? "the node is stopping" : "joining: not up yet"),
     };
+
+    public bool IsStranded => node.Life?.IsStranded == true;
+
+    private ImmutableArray<Finding> Findings => node.Doctor?.Findings ?? [];
 
     private ImmutableArray<Life> Lives => node.Life?.Roster.Lives ?? [];
 
@@ -44,7 +51,11 @@ internal sealed class GatewayNode(ClusterNode node, IControllers controllers) : 
             Name, PlaceOf(node.Life?.Self.Id), Mode(), StoreLocation.Describe(node.Store), node.Life?.StoreFault ?? node.WaitsFor, Lives.Length == 0 ? 0 : Lives.Max(l => l.Place),
             [.. Lives.OrderBy(l => l.Place).Select(l => new MemberStatusLine(l.Name, l.Place, StatusOf(l), node.Hears(l), l.Address[(l.Address.LastIndexOf('@') + 1)..], l.Url, l.Why, Sick: false) { EmptyBy = l.EmptyBy })],
             [.. (counts?.Shards ?? []).GroupBy(s => (s.Type, Owner: NameAt(s.Node))).Select(g => new ShardStatusLine(g.Key.Type, g.Key.Owner, g.Sum(s => s.Count))).Where(s => s.Count > 0).OrderBy(s => s.Type, StringComparer.Ordinal).ThenBy(s => s.Owner, StringComparer.Ordinal)],
-            [.. controllers.Status], node.WaitsFor is { } waits ? [waits] : [], node.Life?.Decisions ?? [], node.End?.Reason, counts?.Entities ?? 0, 0, [], [], new SettingsStatus(1, []), 0, [], 0);
+            [.. controllers.Status], node.WaitsFor is { } waits ? [waits] : [], node.Life?.Decisions ?? [], node.End?.Reason, counts?.Entities ?? 0, 0,
+            node.Witnesses?.Status ?? [], [], new SettingsStatus(1, []), 0, [], 0, (node.Rules.Resolver as OwnResolver)?.Fault)
+        {
+            Findings = Findings,
+        };
     }
 
     private string Mode() => node.State switch

@@ -32,6 +32,9 @@ internal interface IGatewayNode
     /// <summary>Whether clients may be sent here.</summary>
     NodeReadiness Readiness { get; }
 
+    /// <summary>It has lost the store and a member: its clients may be served by others, and never here.</summary>
+    bool IsStranded => false;
+
     /// <summary>What <c>/cluster/status</c> shows.</summary>
     ClusterStatus Status();
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using Akka.Actor;
 
@@ -12,30 +13,28 @@ internal sealed class Greetings(ActorSystem system)
     /// <summary>A link may be cut while this node waits for somebody else.</summary>
     private static readonly TimeSpan HoldsFor = TimeSpan.FromSeconds(3);
 
-    private readonly Dictionary<long, (Task<bool> Answer, long AskedAt)> _asked = [];
+    private readonly Dictionary<long, (Task Answer, long AskedAt)> _asked = [];
+    private readonly ConcurrentDictionary<long, long> _answered = new();
 
-    /// <summary>True if it has answered lately; asks it if that is not under way.</summary>
+    /// <summary>True if it has answered lately. It is asked again before that is over, so that there is a moment at which it holds for all.</summary>
     public bool DoesAnswer(Life life)
     {
-        if (_asked.TryGetValue(life.Id, out var asked))
-        {
-            if (!asked.Answer.IsCompleted) return false;
-            if (asked.Answer.Result && Stopwatch.GetElapsedTime(asked.AskedAt) < HoldsFor) return true;
-        }
-        _asked[life.Id] = (AskAsync(life), Stopwatch.GetTimestamp());
-        return false;
+        var has = _answered.TryGetValue(life.Id, out var at) && Stopwatch.GetElapsedTime(at) < HoldsFor;
+        if (!_asked.TryGetValue(life.Id, out var asked) || (asked.Answer.IsCompleted && (!has || Stopwatch.GetElapsedTime(asked.AskedAt) > HoldsFor / 3)))
+            _asked[life.Id] = (AskAsync(life), Stopwatch.GetTimestamp());
+        return has;
     }
 
-    private async Task<bool> AskAsync(Life life)
+    private async Task AskAsync(Life life)
     {
         try
         {
             await system.ActorSelection($"{life.Address}/system/cluster").ResolveOne(AnswersWithin).ConfigureAwait(false);
-            return true;
+            _answered[life.Id] = Stopwatch.GetTimestamp();
         }
         catch (Exception cause) when (cause is ActorNotFoundException or TaskCanceledException or AskTimeoutException)
         {
-            return false;
+            _answered.TryRemove(life.Id, out _);
         }
     }
 }

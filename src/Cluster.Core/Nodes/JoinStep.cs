@@ -43,9 +43,19 @@ internal abstract record JoinStep
         if (SystemOf(members[0].Address) != SystemOf(self.Address))
             return new Refuse($"The cluster's actor systems are {SystemOf(members[0].Address)}, this node's is {SystemOf(self.Address)}. Give AddAkka the same name on all nodes.");
         // To join while one does not hear this node would have it declared out again at once.
-        return members.Find(m => !doesAnswer(m)) is { } deaf
+        // All are asked at once: one after the other, the first answer of many would be old before the last has come.
+        return members.FindAll(m => !doesAnswer(m)) is [var deaf, ..]
             ? new Wait($"{deaf.Name} does not answer at {deaf.Address}; a node joins when it reaches all members")
             : new Join(members[0]);
+    }
+
+    /// <summary>The last of all hosts to start finds out that nobody has the role of those who vote; null while somebody has it, or may yet come with it.</summary>
+    public static Refuse? WithoutVoters(Roster roster, Life self, string role, IReadOnlyList<string> hosts)
+    {
+        var there = roster.In.Append(self).ToList();
+        return role.Length > 0 && hosts.Count > 0 && hosts.All(host => there.Exists(l => l.Name == host)) && !there.Exists(l => l.Has(role))
+            ? new Refuse($"Cluster:Downing:Role is '{role}', which none of {string.Join(", ", hosts)} has. Add it to Cluster:Node:Roles of those that are to vote, or empty the key.")
+            : null;
     }
 
     private static string SystemOf(string address) => address[..address.LastIndexOf('@')];

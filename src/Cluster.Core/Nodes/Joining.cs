@@ -6,7 +6,7 @@ namespace ActorCluster.Nodes;
 
 /// <summary>Carries out what <see cref="JoinStep"/> decides, until this node is a member.</summary>
 /// <remarks>Not thread-safe, but for <see cref="WaitsFor"/>.</remarks>
-internal sealed class Joining(ActorSystem system, Cluster cluster, MeetingPlace place, Life self, SharedSettings settings, IReadOnlyList<string> secretMarks)
+internal sealed class Joining(ActorSystem system, Cluster cluster, MeetingPlace place, Life self, SharedSettings settings, IReadOnlyList<string> secretMarks, ClusterOptions options, Task warm) : IJoining
 {
     /// <summary>A member that does not let this node in within that time is asked again, or another one.</summary>
     private static readonly TimeSpan LetInWithin = TimeSpan.FromSeconds(2);
@@ -24,54 +24,47 @@ internal sealed class Joining(ActorSystem system, Cluster cluster, MeetingPlace 
 
     public string? WaitsFor => _waitsFor;
 
-    /// <summary>One step.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; the step is to be repeated.</exception>
-    public async Task<Outcome> NextAsync(Roster roster, LifeWatch watch, TimeSpan now)
+    public async Task<JoinOutcome> NextAsync(Roster roster, LifeWatch watch, TimeSpan now)
     {
         if (_joins is not null && cluster.SelfMember.Status == MemberStatus.Up)
         {
             return await place.EnterAsync(_joins, secretMarks[0]).ConfigureAwait(false)
-                ? new Outcome(IsIn: true)
-                : new Outcome(End: Anew("the cluster that it joined is no more"));
+                ? new JoinOutcome(IsIn: true)
+                : new JoinOutcome(End: Anew("the cluster that it joined is no more"));
         }
         if (!cluster.State.Members.IsEmpty)
         {
             // Let in, but not up yet: that takes a member that is.
-            return roster.Find(self.Id) is { State: LifeState.Founding } || roster.In.Any() ? new Outcome() : new Outcome(End: Anew("everybody whom it joined is gone"));
+            return roster.Find(self.Id) is { State: LifeState.Founding } || roster.In.Any() ? new JoinOutcome() : new JoinOutcome(End: Anew("everybody whom it joined is gone"));
         }
         if (roster.Find(self.Id) is { State: LifeState.Founding })
         {
             _joins = roster.Cluster;
             cluster.Join(cluster.SelfAddress);
-            return new Outcome();
+            return new JoinOutcome();
         }
-        switch (JoinStep.Next(roster, self, settings, secretMarks, watch, _greetings.DoesAnswer))
+        switch (JoinStep.WithoutVoters(roster, self, options.Downing.Role, options.HostList) ?? JoinStep.Next(roster, self, settings, secretMarks, watch, _greetings.DoesAnswer))
         {
             case JoinStep.Refuse(var why):
-                return new Outcome(End: new NodeEnd(ExitCodes.Refused, why, BeginsAnew: false));
+                return new JoinOutcome(End: new NodeEnd(ExitCodes.Refused, why, BeginsAnew: false));
             case JoinStep.Found:
                 await place.FoundAsync(Guid.NewGuid().ToString("n"), settings.ToString(), secretMarks[0]).ConfigureAwait(false);
-                return new Outcome(); // The next look tells who founds.
+                return new JoinOutcome(); // The next look tells who founds.
             case JoinStep.Join(var member):
-                if (member.Id == _asked && now - _askedAt < LetInWithin) return new Outcome();
+                if (!warm.IsCompleted) return new JoinOutcome(); // Coordinators wait for a member from the moment that it is one, so its regions must follow at once.
+                if (member.Id == _asked && now - _askedAt < LetInWithin) return new JoinOutcome();
                 (_joins, _asked, _askedAt, _waitsFor) = (roster.Cluster, member.Id, now, null);
                 cluster.Join(Address.Parse(member.Address));
-                return new Outcome();
+                return new JoinOutcome();
             case JoinStep.Wait(var reason):
                 if (_waitsFor != reason) (_waitsFor, _waitsSince, _isTold) = (reason, now, false);
-                if (_isTold || now - _waitsSince < WorthTellingAfter) return new Outcome();
+                if (_isTold || now - _waitsSince < WorthTellingAfter) return new JoinOutcome();
                 _isTold = true;
-                return new Outcome(News: reason);
+                return new JoinOutcome(News: reason);
             case var unknown:
                 throw new System.Diagnostics.UnreachableException($"No way to carry out {unknown}.");
         }
     }
 
     private static NodeEnd Anew(string why) => new(ExitCodes.Down, why, BeginsAnew: true);
-
-    /// <summary>What came of a step.</summary>
-    /// <param name="IsIn">This node is a member.</param>
-    /// <param name="End">It cannot become one in this life.</param>
-    /// <param name="News">What it waits for since now.</param>
-    public readonly record struct Outcome(bool IsIn = false, NodeEnd? End = null, string? News = null);
 }

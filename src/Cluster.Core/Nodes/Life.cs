@@ -1,3 +1,6 @@
+using System.Security.Cryptography;
+using Akka.Cluster;
+
 namespace ActorCluster.Nodes;
 
 /// <summary>Where a life stands.</summary>
@@ -59,4 +62,20 @@ internal sealed record Life
 
     /// <summary>Why it is out; empty before.</summary>
     public string Why { get; init; } = "";
+
+    public static long NewId() => BitConverter.ToInt64(RandomNumberGenerator.GetBytes(8)) & long.MaxValue;
+
+    /// <summary>A new one, of this actor system.</summary>
+    public static Life Of(Cluster cluster, string name) => new()
+    {
+        Id = NewId(),
+        Name = name,
+        Address = cluster.SelfAddress.ToString(),
+        Uid = cluster.SelfUniqueAddress.Uid,
+        Roles = string.Join(',', cluster.SelfRoles.Order(StringComparer.Ordinal)),
+    };
+
+    public bool Is(UniqueAddress member) => member.Uid == Uid && member.Address.ToString() == Address;
+
+    public bool Has(string role) => role.Length > 0 && Roles.Split(',', StringSplitOptions.TrimEntries).Contains(role);
 }

@@ -30,6 +30,8 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
 
     private string Drains => Store.Table("ac_drain");
 
+    public static MeetingPlace At(StoreAddress store, NodeTimes times) => store.IsPostgres ? new PostgresMeetingPlace(store, times) : new SqliteMeetingPlace(store);
+
     /// <summary>Writes a row for this life, as starting, and takes the lock that ends with its process.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; to be asked again, since the row may be there.</exception>
     public Task RegisterAsync(Life self) => CallAsync(async connection =>
@@ -78,7 +80,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     /// <exception cref="StoreAwayException">The store did not answer; the life may be out.</exception>
     public Task<bool> DeclareOutAsync(Life life, OutReason reason) => CallAsync(async connection =>
     {
-        if (reason == OutReason.Dead && !MayProveDeaths(connection)) return false;
+        if (reason == OutReason.Dead && life.Address != Self!.Address && !MayProveDeaths(connection)) return false;
         await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
         if (!await IsStillAsync(connection, transaction, reason is OutReason.CutOff or OutReason.Lost).ConfigureAwait(false)) return false;
         using var proof = reason == OutReason.Dead ? await ProveDeathAsync(connection, transaction, life).ConfigureAwait(false) : null;
@@ -261,6 +263,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
         await _turn.WaitAsync().ConfigureAwait(false);
         try
         {
+            await Store.Reach().ConfigureAwait(false);
             ObjectDisposedException.ThrowIf(_isClosed, this); // Opened again, it would take back the lock of a life that has ended.
             if (_connection is null)
             {
@@ -269,7 +272,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
             }
             return await call(_connection).ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is DbException or IOException or UnauthorizedAccessException or TimeoutException or InvalidOperationException or System.Net.Sockets.SocketException)
+        catch (Exception cause) when (StoreAwayException.IsCause(cause))
         {
             if (_connection is not null) await _connection.DisposeAsync().ConfigureAwait(false); // Whatever it was in the middle of is undone.
             _connection = null;

@@ -22,16 +22,15 @@ internal sealed class NodeLife : IAsyncDisposable
     private const string InGoodOrder = "it left in good order";
 
     private readonly Cluster _cluster;
-    private readonly Joining _joining;
+    private readonly IJoining _joining;
     private readonly Departures _departures;
-    private readonly LifeWatch _watch = new();
+    private readonly Judge _judge;
     private readonly ConcurrentDictionary<string, long> _suspects = new(StringComparer.Ordinal);
     private readonly SemaphoreSlim _wake = new(0);
     private readonly TaskCompletionSource _joined = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource<NodeEnd> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ILogger _log;
     private readonly NodeTimes _times;
-    private readonly TimeSpan _storeMissedMax;
     private volatile Roster _roster = Roster.Empty;
     private volatile string? _storeFault;
     private volatile bool _leaving;
@@ -44,17 +43,16 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <param name="system">Whose cluster this life joins.</param>
     /// <param name="place">Of this life alone; ended with it.</param>
     /// <param name="self">What the row is to say.</param>
-    /// <param name="settings">What all nodes must share.</param>
-    /// <param name="secretMarks">Of the secrets that this node takes, its own first.</param>
+    /// <param name="joining">How it becomes a member.</param>
+    /// <param name="rules">Which side of a cut goes on.</param>
     /// <param name="times">When others count as gone.</param>
-    /// <param name="storeMissedMax">How long the store may be missed; zero for ever.</param>
     /// <param name="log">For the operator.</param>
-    public NodeLife(ActorSystem system, MeetingPlace place, Life self, SharedSettings settings, IReadOnlyList<string> secretMarks, NodeTimes times, TimeSpan storeMissedMax, ILogger log)
+    public NodeLife(ActorSystem system, MeetingPlace place, Life self, IJoining joining, DowningRules rules, NodeTimes times, ILogger log)
     {
-        (Place, Self, _times, _storeMissedMax, _log) = (place, self, times, storeMissedMax, log);
+        (Place, Self, _joining, _times, _log) = (place, self, joining, times, log);
         _cluster = Cluster.Get(system);
         _departures = new Departures(system, _cluster);
-        _joining = new Joining(system, _cluster, place, self, settings, secretMarks);
+        _judge = new Judge(self.Id, times, rules);
     }
 
     public Life Self { get; }
@@ -70,11 +68,19 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <summary>The rows as they were read last.</summary>
     public Roster Roster => _roster;
 
+    /// <summary>Timestamp from before the last pulse that was written.</summary>
+    public long ReadAt { get; private set; } = Stopwatch.GetTimestamp();
+
     /// <summary>Who was declared out lately, and why; the newest last.</summary>
     public ImmutableArray<string> Decisions { get; private set; } = [];
 
     /// <summary>Why the store did not answer the last call; null while it does.</summary>
-    public string? StoreFault => _storeFault;
+    public string? StoreFault => _storeFault ?? (MissesStore ? "no answer" : null); // A driver takes up to 10 s to give up.
+
+    /// <summary>It has lost the store and a member: the others may go on without it, and it cannot find out.</summary>
+    public bool IsStranded => MissesStore && !_roster.In.All(IsHeard);
+
+    private bool MissesStore => _joined.Task.IsCompleted && Stopwatch.GetElapsedTime(ReadAt) >= _times.LostAfter;
 
     /// <summary>What the start waits for; null for nothing.</summary>
     public string? WaitsFor => _joined.Task.IsCompleted ? null : _joining.WaitsFor;
@@ -92,6 +98,13 @@ internal sealed class NodeLife : IAsyncDisposable
         Wake();
     }
 
+    /// <summary>A member takes this life for gone. With the store its row says whether it is; without, this is the only word that it will get.</summary>
+    public void Shunned(Address by)
+    {
+        if (MissesStore && !_leaving && _roster.In.FirstOrDefault(l => l.Address == by.ToString()) is { } member)
+            End(new NodeEnd(ExitCodes.Down, $"it has lost the store, and {member.Name} goes on without it", BeginsAnew: true));
+    }
+
     /// <summary>From now on this life judges nobody: its own links are about to end.</summary>
     public void BeginLeaving() => _leaving = true;
 
@@ -102,7 +115,7 @@ internal sealed class NodeLife : IAsyncDisposable
         _ended.TrySetResult(new NodeEnd(ExitCodes.Left, InGoodOrder, BeginsAnew: false));
         Wake();
         await _loop.ConfigureAwait(false);
-        try { if (_isRegistered) await Place.LeaveAsync(InGoodOrder).ConfigureAwait(false); }
+        try { if (_isRegistered) await Place.LeaveAsync(_ended.Task.Result is { BeginsAnew: true } end ? end.Reason : InGoodOrder).ConfigureAwait(false); }
         catch (StoreAwayException) { } // The others find that its lock is free.
         await Place.DisposeAsync().ConfigureAwait(false);
     }
@@ -145,7 +158,9 @@ internal sealed class NodeLife : IAsyncDisposable
                 await Place.RegisterAsync(Self).ConfigureAwait(false);
                 _isRegistered = true;
             }
+            var askedAt = Stopwatch.GetTimestamp();
             roster = await Place.BeatAsync().ConfigureAwait(false);
+            ReadAt = askedAt;
             LookBack(roster);
             if (Gone(roster) is { } end) End(end);
             else if (!_ended.Task.IsCompleted) roster = await JudgeAsync(roster).ConfigureAwait(false);
@@ -156,6 +171,7 @@ internal sealed class NodeLife : IAsyncDisposable
             return StoreMissed(away);
         }
         _roster = roster;
+        foreach (var old in _suspects.Where(s => Stopwatch.GetElapsedTime(s.Value) >= DoubtMax)) _suspects.TryRemove(old);
         if (_ended.Task.IsCompleted) return Beat;
         var waits = _departures.Act(roster, Now);
         if (!_joined.Task.IsCompleted && !_leaving)
@@ -163,10 +179,12 @@ internal sealed class NodeLife : IAsyncDisposable
             try { return await JoinAsync(roster).ConfigureAwait(false); }
             catch (StoreAwayException away) { return StoreMissed(away); }
         }
+        // Sides are a second apart, so a look each second would leave their order to chance.
+        waits |= roster.In.Any(l => _judge.Watch.UnheardFor(l) is not null || _judge.Watch.StillFor(l) > 2 * Beat);
         return IsInDoubt(roster) ? BeatInDoubt : waits ? Beat / 4 : Beat;
     }
 
-    private static TimeSpan Now => TimeSpan.FromTicks(Stopwatch.GetTimestamp() * TimeSpan.TicksPerSecond / Stopwatch.Frequency);
+    private static TimeSpan Now => Stopwatch.GetElapsedTime(0);
 
     /// <summary>Whether the store has lost commits: it is another server than before, or does not know this life's newest pulse.</summary>
     private void LookBack(Roster roster)
@@ -188,13 +206,14 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <summary>Declares out whom the rules and the store let it; returns the rows after that.</summary>
     private async Task<Roster> JudgeAsync(Roster roster)
     {
-        _watch.Saw(roster, IsHeard, Now);
+        var verdicts = _judge.Look(roster, IsHeard, IsSuspect, Now);
+        if (_judge.Stops is { } why && !_leaving) End(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true));
         var changed = false;
         var me = roster.Find(Self.Id)!;
         // Whoever is no member by the actor system's word hears nobody, and says nothing by that.
         if (me.State == LifeState.In && _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting)) return Told(roster);
         var cutOff = new List<Life>();
-        foreach (var (life, reasons) in Verdicts.Of(roster, me, _watch, _times, IsSuspect))
+        foreach (var (life, reasons) in verdicts)
         {
             var isOut = false;
             foreach (var reason in reasons.Where(r => r != OutReason.CutOff && !(_leaving && r == OutReason.Silent))) // Whoever leaves judges only the dead and frozen: without that it could not leave.
@@ -224,7 +243,7 @@ internal sealed class NodeLife : IAsyncDisposable
 
     private async Task<TimeSpan> JoinAsync(Roster roster)
     {
-        var outcome = await _joining.NextAsync(roster, _watch, Now).ConfigureAwait(false);
+        var outcome = await _joining.NextAsync(roster, _judge.Watch, Now).ConfigureAwait(false);
         if (outcome.End is { } end) End(end);
         if (outcome.IsIn)
         {
@@ -239,7 +258,7 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <summary>Whether this node's own failure detector hears a life. One that is in by the store's word must be a member here; one that is a member already but cannot enter would hold up all others.</summary>
     public bool IsHeard(Life life) =>
         life.Id == Self.Id || life.State == LifeState.Out
-        || (_cluster.State.Members.Any(m => m.UniqueAddress.Uid == life.Uid && m.Address.ToString() == life.Address) ? _cluster.FailureDetector.IsAvailable(Address.Parse(life.Address)) : life.State != LifeState.In);
+        || (_cluster.State.Members.Any(m => life.Is(m.UniqueAddress)) ? _cluster.FailureDetector.IsAvailable(Address.Parse(life.Address)) : life.State != LifeState.In);
 
     private bool IsSuspect(Life life) => _suspects.TryGetValue(life.Address, out var since) && Stopwatch.GetElapsedTime(since) < DoubtMax;
 
@@ -262,12 +281,13 @@ internal sealed class NodeLife : IAsyncDisposable
             _log.StoreAway(away.Message);
         }
         _storeFault = away.Message;
-        if (_storeMissedMax > TimeSpan.Zero && Stopwatch.GetElapsedTime(_storeAwaySince) > _storeMissedMax)
-            End(new NodeEnd(ExitCodes.StoreMissed, $"the store has not answered for {_storeMissedMax} (Cluster:Node:FrozenMax): {away.Message}", BeginsAnew: false));
+        if (_times.StoreMissedMax > TimeSpan.Zero && Stopwatch.GetElapsedTime(_storeAwaySince) > _times.StoreMissedMax)
+            End(new NodeEnd(ExitCodes.StoreMissed, $"the store has not answered for {_times.StoreMissedMax} (Cluster:Node:FrozenMax): {away.Message}", BeginsAnew: false));
         return isFirst ? BeatInDoubt : _joined.Task.IsCompleted ? Beat : BeatOfWhoeverStarts;
     }
 
-    private void End(NodeEnd end)
+    /// <summary>This life is over, unless it was before.</summary>
+    public void End(NodeEnd end)
     {
         if (!_ended.TrySetResult(end)) return;
         if (end.ExitCode == ExitCodes.Refused) _log.Refused(end.Reason);

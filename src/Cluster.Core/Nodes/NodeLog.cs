@@ -35,6 +35,12 @@ internal static partial class NodeLog
     [LoggerMessage(1010, LogLevel.Information, "{Key} is a setting of the former engine and means nothing here; it can go")]
     public static partial void Ignored(this ILogger log, string key);
 
-    [LoggerMessage(1011, LogLevel.Warning, "Cluster:Downing:Strategy is '{Strategy}', which is not there yet; this node goes by {Used}")]
-    public static partial void StrategyNotThere(this ILogger log, string strategy, string used);
+    [LoggerMessage(1012, LogLevel.Warning, "The witness {Witness} does not count: {Answer}")]
+    public static partial void WitnessMissed(this ILogger log, string witness, string answer);
+
+    [LoggerMessage(EventId = 1013, Message = "{Finding}")]
+    public static partial void Found(this ILogger log, LogLevel level, string finding);
+
+    [LoggerMessage(1014, LogLevel.Information, "The node could not be examined this time: {Reason}")]
+    public static partial void NotExamined(this ILogger log, string reason);
 }

@@ -1,9 +1,11 @@
+using ActorCluster.Hosting;
+
 namespace ActorCluster.Nodes;
 
 /// <summary>How long a node waits before it takes others for gone. Tests shorten what they would wait for.</summary>
 internal sealed record NodeTimes
 {
-    public static readonly NodeTimes Default = new();
+    public static readonly NodeTimes Default = Of(new DowningOptions(), isPostgres: false);
 
     /// <summary>After a restart of PostgreSQL everybody gets his lock back within that time; nobody is proved dead before.</summary>
     public TimeSpan LocksBackWithin { get; init; } = TimeSpan.FromSeconds(5);
@@ -15,8 +17,35 @@ internal sealed record NodeTimes
     public TimeSpan SuspectedAfter { get; init; }
 
     /// <summary>A pulse that stands still for so long is that of a life which has lost the store, or is frozen.</summary>
-    public TimeSpan SilentAfter { get; init; } = TimeSpan.FromSeconds(10);
+    public required TimeSpan SilentAfter { get; init; }
+
+    /// <summary>From a cut until the failure detector says so.</summary>
+    public required TimeSpan UnheardAfter { get; init; }
+
+    /// <summary>From then until the first side acts.</summary>
+    public required TimeSpan StableAfter { get; init; }
+
+    /// <summary>Whoever is not heard and has not raised its pulse for so long is no rival, so no side need wait for the other.</summary>
+    public required TimeSpan LostAfter { get; init; }
+
+    /// <summary>How long the store may be missed before the life ends; zero for ever.</summary>
+    public TimeSpan StoreMissedMax { get; init; }
+
+    /// <summary>Between two rounds of the doctor.</summary>
+    public TimeSpan ExaminedEvery { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>A cluster is made in less.</summary>
     public TimeSpan FoundingMax { get; init; } = TimeSpan.FromSeconds(15);
+
+    public static NodeTimes Of(DowningOptions options, bool isPostgres)
+    {
+        var times = new NodeTimes
+        {
+            SilentAfter = options.SilentAfter,
+            UnheardAfter = options.Heartbeat + options.HeartbeatPause,
+            StableAfter = options.StableAfter,
+            LostAfter = options.HeartbeatPause + TimeSpan.FromSeconds(2),
+        };
+        return isPostgres ? times with { DoubtAfter = times.LocksBackWithin, SuspectedAfter = TimeSpan.FromSeconds(2) } : times;
+    }
 }

@@ -19,6 +19,8 @@ internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(stor
     /// <summary>Where the files of the lives lie.</summary>
     public static string FolderOf(StoreAddress store) => Path.GetFullPath(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource) + ".lives";
 
+    public static string LockOf(StoreAddress store, long life) => Path.Combine(FolderOf(store), life.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
+
     protected override async Task<DbConnection> OpenAsync()
     {
         var connection = new SqliteConnection(Store.ConnectionString);
@@ -92,7 +94,7 @@ internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(stor
         return Task.FromResult<IDisposable?>(new Remains(this, life.Id, taken));
     }
 
-    private string LockOf(long life) => Path.Combine(_folder, life.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
+    private string LockOf(long life) => LockOf(Store, life);
 
     private string PulseFileOf(long life) => Path.Combine(_folder, life.ToString("x16", CultureInfo.InvariantCulture) + ".pulse");
 

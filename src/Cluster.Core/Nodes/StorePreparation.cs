@@ -1,5 +1,6 @@
 using System.Data.Common;
 using ActorCluster.ChatRooms;
+using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;
 using ActorCluster.Persistence.Former;
@@ -13,6 +14,8 @@ namespace ActorCluster.Nodes;
 /// <summary>Makes all tables before anything else looks at the store, one node at a time: of twelve that start at once on an empty database, eleven would fail.</summary>
 internal static class StorePreparation
 {
+    public const string InRecovery = "The database takes no writes: it is a standby, or in recovery. Promote it, or name the primary too (Host=db1,db2).";
+
     private const int Busy = 5;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
@@ -23,13 +26,27 @@ internal static class StorePreparation
     /// <param name="known">What the node has used before; null: it does not matter.</param>
     /// <param name="cancel">The node is to stop.</param>
     /// <exception cref="ClusterStartException">The store is there, and cannot be used.</exception>
-    public static async Task RunAsync(StoreAddress store, TakeOver former, Action<string> waits, KnownStore? known = null, CancellationToken cancel = default)
+    public static Task RunAsync(StoreAddress store, TakeOver former, Action<string> waits, KnownStore? known = null, CancellationToken cancel = default) =>
+        RepeatAsync(store, () => PrepareAsync(store, former, known), waits, cancel);
+
+    /// <summary>Makes some tables only, for an actor system that is no node.</summary>
+    /// <exception cref="ClusterStartException">The store is there, and cannot be used.</exception>
+    public static Task RunAsync(StoreAddress store, IReadOnlyList<string> statements, Action<string> waits, CancellationToken cancel = default) => RepeatAsync(store, async () =>
+    {
+        await using var connection = await OpenAsync(store).ConfigureAwait(false);
+        await using var transaction = await connection.BeginTransactionAsync().ConfigureAwait(false);
+        await MakeAsync(new StoreSession(connection, transaction), store, statements).ConfigureAwait(false);
+        await transaction.CommitAsync().ConfigureAwait(false);
+        return null;
+    }, waits, cancel);
+
+    private static async Task RepeatAsync(StoreAddress store, Func<Task<string?>> prepare, Action<string> waits, CancellationToken cancel)
     {
         while (true)
         {
             try
             {
-                if (await Task.Run(() => PrepareAsync(store, former, known)).ConfigureAwait(false) is not { } reason) return; // On a thread that SQLite's driver may block.
+                if (await Task.Run(prepare).ConfigureAwait(false) is not { } reason) return; // On a thread that SQLite's driver may block.
                 waits(reason);
             }
             catch (Exception cause) when (cause is DbException or IOException or UnauthorizedAccessException or TimeoutException or System.Net.Sockets.SocketException)
@@ -37,6 +54,7 @@ internal static class StorePreparation
                 if (Refusal(store, cause) is { } refusal) throw new ClusterStartException(refusal, cause);
                 waits(cause is SqliteException { SqliteErrorCode: Busy }
                     ? $"another process holds {PathOf(store)}; a node that takes over a former store may need a minute"
+                    : cause is PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } ? $"{StoreLocation.Describe(store)}: {InRecovery}"
                     : $"{StoreLocation.Describe(store)} does not answer: {cause.Message}");
             }
             await Task.Delay(Pause, cancel).ConfigureAwait(false);
@@ -49,14 +67,11 @@ internal static class StorePreparation
         await using var connection = await OpenAsync(store).ConfigureAwait(false);
         await using var transaction = await connection.BeginTransactionAsync().ConfigureAwait(false);
         var db = new StoreSession(connection, transaction);
-        if (store.IsPostgres)
-        {
-            // A node that is frozen meanwhile holds up the others for a minute at most.
-            await db.RunAsync("SET LOCAL lock_timeout = 0; SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 60000").ConfigureAwait(false);
-            await db.RunAsync("SELECT pg_advisory_xact_lock(hashtext('actorcluster tables'))").ConfigureAwait(false);
-            await db.RunAsync($"CREATE SCHEMA IF NOT EXISTS \"{store.Schema}\"").ConfigureAwait(false);
-        }
-        foreach (var statement in (string[])[.. NodeSchema.Statements(store), .. JournalSchema.Statements(store), .. RoomSchema.Statements(store), .. FileStore.Statements(store), .. PresenceStore.Statements(store), .. PlacementSchema.Statements(store), .. KnownStore.Statements(store), .. TakeOver.Statements(store)]) await db.RunAsync(statement).ConfigureAwait(false);
+        await MakeAsync(db, store,
+        [
+            .. NodeSchema.Statements(store), .. JournalSchema.Statements(store), .. RoomSchema.Statements(store), .. FileStore.Statements(store), .. PresenceStore.Statements(store),
+            .. PlacementSchema.Statements(store), .. FindingTable.Statements(store), .. KnownStore.Statements(store), .. TakeOver.Statements(store),
+        ]).ConfigureAwait(false);
         if (await db.CountAsync($"SELECT schema_version FROM {store.Table("ac_cluster")}").ConfigureAwait(false) is var version and > NodeSchema.Version)
             throw new ClusterStartException($"{StoreLocation.Describe(store)} has schema version {version}; this build knows up to {NodeSchema.Version}. Start the newer release that wrote it, or name another store.");
         var id = (await db.ReadAsync(row => row.GetString(0), $"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false))[0];
@@ -68,8 +83,21 @@ internal static class StorePreparation
         return null;
     }
 
+    private static async Task MakeAsync(StoreSession db, StoreAddress store, IReadOnlyList<string> statements)
+    {
+        if (store.IsPostgres)
+        {
+            // A node that is frozen meanwhile holds up the others for a minute at most.
+            await db.RunAsync("SET LOCAL lock_timeout = 0; SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 60000").ConfigureAwait(false);
+            await db.RunAsync("SELECT pg_advisory_xact_lock(hashtext('actorcluster tables'))").ConfigureAwait(false);
+            await db.RunAsync($"CREATE SCHEMA IF NOT EXISTS \"{store.Schema}\"").ConfigureAwait(false);
+        }
+        foreach (var statement in statements) await db.RunAsync(statement).ConfigureAwait(false);
+    }
+
     private static async Task<DbConnection> OpenAsync(StoreAddress store)
     {
+        await store.Reach().ConfigureAwait(false);
         DbConnection connection = store.IsPostgres
             ? new NpgsqlConnection(PostgresMeetingPlace.Lasting(store.ConnectionString))
             : new SqliteConnection(new SqliteConnectionStringBuilder(store.ConnectionString) { Pooling = false }.ConnectionString);

@@ -32,6 +32,7 @@ internal sealed class ClusterJournal : SqlWriteJournal
     /// <summary>Waits for what is being written of the same actor: a new life must see it.</summary>
     public override async Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
     {
+        await _store.Address.Reach().ConfigureAwait(false);
         if (_writing.TryGetValue(persistenceId, out var writing)) await writing.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return await base.ReadHighestSequenceNrAsync(persistenceId, fromSequenceNr, cancellationToken).ConfigureAwait(false);
     }
@@ -62,11 +63,11 @@ internal sealed class ClusterJournal : SqlWriteJournal
     }
 
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken) =>
-        _store.Writer.WriteAsync(new StatementWork(_delete, [("id", persistenceId), ("to", toSequenceNr), ("yes", true)], cancellationToken));
+        _store.WriteAsync(new StatementWork(_delete, [("id", persistenceId), ("to", toSequenceNr), ("yes", true)], cancellationToken));
 
     private async Task WriteAsync(EventsWork events)
     {
-        var writing = _writing[events.Id] = _store.Writer.WriteAsync(events);
+        var writing = _writing[events.Id] = _store.WriteAsync(events);
         try { await writing.ConfigureAwait(false); }
         finally { _writing.TryRemove(KeyValuePair.Create(events.Id, writing)); }
     }

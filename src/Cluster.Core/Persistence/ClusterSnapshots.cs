@@ -35,7 +35,7 @@ internal sealed class ClusterSnapshots : SqlSnapshotStore
     protected override Task SaveAsync(SnapshotMetadata metadata, object snapshot, CancellationToken cancellationToken)
     {
         var (serializer, manifest, bytes) = StoredBytes.Of(snapshot, _system);
-        return _store.Writer.WriteAsync(new StatementWork(
+        return _store.WriteAsync(new StatementWork(
             snapshot is IReplacesOlder ? _replace : _save,
             [("id", metadata.PersistenceId), ("seq", metadata.SequenceNr), ("created", metadata.Timestamp.Ticks), ("serializer", serializer), ("manifest", manifest), ("snapshot", bytes)],
             cancellationToken));

@@ -19,11 +19,20 @@ internal sealed class JournalStore : Setup
     /// <summary>One for the journal and the snapshots; it ends with the system.</summary>
     public IStoreWriter Writer => _writer.Value;
 
+    /// <summary>Ends when it is committed.</summary>
+    public Task WriteAsync(StoreWork work) => Address.Reach() is { IsCompletedSuccessfully: false } reached ? WriteLaterAsync(reached, work) : Writer.WriteAsync(work);
+
     /// <summary>The one of a system that <see cref="JournalSetup"/> has set up.</summary>
     public static JournalStore Of(ActorSystem system)
     {
         var store = system.Settings.Setup.Get<JournalStore>().Value;
         if (!store._writer.IsValueCreated) system.RegisterOnTermination(store.Writer.Dispose);
         return store;
+    }
+
+    private async Task WriteLaterAsync(Task reached, StoreWork work)
+    {
+        await reached.ConfigureAwait(false);
+        await Writer.WriteAsync(work).ConfigureAwait(false);
     }
 }

@@ -6,6 +6,12 @@ namespace ActorCluster.Persistence;
 /// <param name="Schema">PostgreSQL: the schema of the cluster's tables. SQLite: empty.</param>
 internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, string Schema)
 {
+    /// <summary>Awaited before each use. By it the test kit takes the store from one node of a process: it throws then, or lets the node wait.</summary>
+    public Func<Task> Reach { get; init; } = static () => Task.CompletedTask;
+
+    /// <summary>The store's own clock as SQL asks it, in milliseconds since 1970.</summary>
+    public string NowMs => IsPostgres ? "CAST(extract(epoch FROM statement_timestamp()) * 1000 AS BIGINT)" : "CAST(unixepoch('subsec') * 1000 AS BIGINT)";
+
     /// <summary>A table's name as SQL takes it.</summary>
     public string Table(string name) => IsPostgres ? $"\"{Schema.Replace("\"", "\"\"", StringComparison.Ordinal)}\".{name}" : name;
 }

@@ -25,6 +25,7 @@ internal sealed class StoreReader : IAsyncDisposable
     /// <exception cref="DbException">The store does not answer.</exception>
     public async Task<T> RunAsync<T>(StoreStatement statement, Func<DbDataReader, Task<T>> read)
     {
+        await _store.Reach().ConfigureAwait(false);
         if (_postgres is not null)
         {
             await using var command = _postgres.CreateCommand();

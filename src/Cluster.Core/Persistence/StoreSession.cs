@@ -4,9 +4,9 @@ namespace ActorCluster.Persistence;
 
 /// <summary>Statements of one transaction, the same for both databases.</summary>
 /// <param name="connection">Whose transaction it is.</param>
-/// <param name="transaction">Ended by whoever began it.</param>
+/// <param name="transaction">Ended by whoever began it; null: each statement is one.</param>
 /// <param name="secondsMax">For one statement; 0: as long as it needs.</param>
-internal sealed class StoreSession(DbConnection connection, DbTransaction transaction, int secondsMax = 0)
+internal sealed class StoreSession(DbConnection connection, DbTransaction? transaction, int secondsMax = 0)
 {
     private const int StatementsMax = 1_000;
 

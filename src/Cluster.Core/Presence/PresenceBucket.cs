@@ -23,7 +23,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     private readonly Dictionary<string, PresenceSaid> _said = new(StringComparer.Ordinal);
     private readonly Dictionary<IActorRef, Watcher> _watchers = [];
     private readonly Cluster _cluster = Cluster.Get(Context.System);
-    private readonly IStoreWriter _writer = JournalStore.Of(Context.System).Writer;
+    private readonly JournalStore _writer = JournalStore.Of(Context.System);
     private readonly HashSet<UniqueAddress> _unheard = [];
     private bool _isLoaded;
     private readonly Queue<(PresenceQuestion Question, IActorRef Asker)> _waiting = new();

@@ -20,7 +20,7 @@ public sealed class ConferenceMediaTests(ITestOutputHelper output)
     public async Task A_media_room_follows_its_conference_and_the_conference_finds_another()
     {
         var servers = new ConcurrentDictionary<string, FakeMediaServer>();
-        var net = new TestNet(output) { With = akka => akka.WithConferences(), Add = (name, services) => services.AddSingleton<IMediaServer>(servers.GetOrAdd(name, _ => new())) };
+        var net = new TestNet(output) { With = akka => akka.WithConferences(), Services = (name, services) => services.AddSingleton<IMediaServer>(servers.GetOrAdd(name, _ => new())) };
         await using var _ = net;
         var nodes = await net.StartInOrderAsync("ann", "bob");
         var conferences = nodes[0].Get<IConferences>();
@@ -57,10 +57,10 @@ public sealed class ConferenceMediaTests(ITestOutputHelper output)
         await HeardAsync(other, "end standup");
     }
 
-    private static bool IsDone(LocalNode node, string person, MediaRequest request) => node.Get<IMediaCalls>().CallAsync("standup", person, request).GetAwaiter().GetResult().Failure is null;
+    private static bool IsDone(TestNode node, string person, MediaRequest request) => node.Get<IMediaCalls>().CallAsync("standup", person, request).GetAwaiter().GetResult().Failure is null;
 
     /// <summary>Asks as clients do, until there is a node for it.</summary>
-    private static Task DoneAsync(LocalNode node, string person, MediaRequest request) => TestNet.UntilAsync($"{person} has his {request.GetType().Name}", () => IsDone(node, person, request), Patience);
+    private static Task DoneAsync(TestNode node, string person, MediaRequest request) => TestNet.UntilAsync($"{person} has his {request.GetType().Name}", () => IsDone(node, person, request), Patience);
 
     private static Task HeardAsync(FakeMediaServer server, string call) => TestNet.UntilAsync($"the server hears: {call}", () => server.Calls.Contains(call), Patience);
 }

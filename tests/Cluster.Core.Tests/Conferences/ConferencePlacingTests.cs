@@ -16,7 +16,7 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
 
     private readonly TestNet _net = new(output)
     {
-        Add = (_, services) => services.AddSingleton<IMediaServer>(new FakeMediaServer()),
+        Services = (_, services) => services.AddSingleton<IMediaServer>(new FakeMediaServer()),
         With = akka =>
         {
             var options = ClusterNode.Of(akka.WithConferences()).Options;
@@ -59,14 +59,14 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
         Assert.InRange((next.At - ordered).TotalSeconds, 2.9, 9); // The next regular report is after ten.
     }
 
-    private static async Task<ConferenceEntry> BeginAsync(LocalNode node, string conference, ConferencePlan plan)
+    private static async Task<ConferenceEntry> BeginAsync(TestNode node, string conference, ConferencePlan plan)
     {
         await node.Get<IConferences>().ScheduleAsync(conference, "eve", plan);
         await node.Get<IConferences>().JoinAsync(conference, "eve");
         return await PlacedAsync(node, conference, after: 0);
     }
 
-    private static async Task<ConferenceEntry> PlacedAsync(LocalNode node, string conference, long after)
+    private static async Task<ConferenceEntry> PlacedAsync(TestNode node, string conference, long after)
     {
         using var patience = new CancellationTokenSource(Patience);
         await foreach (var entry in node.Get<IConferences>().ListenAsync(conference, after, patience.Token))
@@ -74,7 +74,7 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
         throw new TimeoutException($"{conference} was not placed after {after}.");
     }
 
-    private async Task<LocalNode[]> StartAsync(params string[] names)
+    private async Task<TestNode[]> StartAsync(params string[] names)
     {
         var nodes = await _net.StartInOrderAsync(names);
         await TestNet.UntilAsync("all have reported a media server", () => nodes[0].Get<IConferencePlacement>().ExplainAsync("any").GetAwaiter().GetResult().Candidates.All(c => c.Obstacle is null), Patience);

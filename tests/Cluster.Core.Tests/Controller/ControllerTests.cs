@@ -27,7 +27,7 @@ public sealed class ControllerTests(ITestOutputHelper output)
     {
         var ann = net.Start("ann");
         await ann.ServesWithAsync(); // The oldest, who comes first.
-        LocalNode[] nodes = [ann, net.Start("bob"), net.Start("carl")];
+        TestNode[] nodes = [ann, net.Start("bob"), net.Start("carl")];
         await TestNet.ServeAsync(nodes);
         await RunsAtAsync(nodes[0], nodes);
         var term = nodes[1].Controllers.Status.Single().Term;
@@ -41,7 +41,7 @@ public sealed class ControllerTests(ITestOutputHelper output)
         Assert.Contains("recorder", (await Assert.ThrowsAsync<ArgumentException>(() => nodes[0].Controllers.SwitchAsync("recoder", "carl", term))).Message, StringComparison.Ordinal);
 
         since.Restart();
-        await nodes[1].KillAsync();
+        await nodes[1].CrashAsync();
         await RunsAtAsync(nodes[0], nodes[0], nodes[2]);
         output.WriteLine($"killed: elsewhere after {since.Elapsed}");
 
@@ -49,7 +49,7 @@ public sealed class ControllerTests(ITestOutputHelper output)
         await RunsAtAsync(nodes[2], nodes[2]);
     }
 
-    private static Task RunsAtAsync(LocalNode holder, params LocalNode[] seenBy) => TestNet.UntilAsync(
+    private static Task RunsAtAsync(TestNode holder, params TestNode[] seenBy) => TestNet.UntilAsync(
         $"the controller runs at {holder.Name}", () => seenBy.All(n => n.Controllers.Status is [{ } status] && status.Holder == holder.Name && status.Succession.Length == seenBy.Length && s_seen.LastOrDefault() == (status.Term, true)), Patience);
 
     private sealed class Recorder(IChatRooms rooms) : IController

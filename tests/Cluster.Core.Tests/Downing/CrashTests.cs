@@ -17,7 +17,7 @@ public sealed class CrashTests(ITestOutputHelper output)
         foreach (var (oldest, away) in new[] { 0.0, 0.3, 2.0 }.Index())
         {
             var killed = nodes[oldest];
-            await killed.KillAsync();
+            await killed.CrashAsync();
             var since = Stopwatch.StartNew();
             var back = Task.Delay(TimeSpan.FromSeconds(away)).ContinueWith(_ => nodes[oldest] = net.Start(killed.Name, port: killed.Port), TaskScheduler.Default);
             await net.SayInRoomsAsync(nodes[(oldest + 1) % 3]);
@@ -36,7 +36,7 @@ public sealed class CrashTests(ITestOutputHelper output)
         await using var net = new TestNet(output);
         var nodes = await net.StartInOrderAsync("ann", "bob");
         await net.JoinRoomsAsync(nodes[0]);
-        await Task.WhenAll(nodes.Select(n => n.KillAsync()));
+        await Task.WhenAll(nodes.Select(n => n.CrashAsync()));
 
         nodes = [.. nodes.Select(n => net.Start(n.Name, port: n.Port))];
         await TestNet.ServeAsync(nodes);

@@ -15,8 +15,8 @@ public sealed class VerdictsTests
     [InlineData("ann", "ann bob carl", "bob", "bob", Nobody, 0.5, "bob:Dead")]
     [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 1.5, Nobody)]
     [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 2.0, Nobody)]                            // Heard, so it lives.
-    [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 9.5, Nobody)]
-    [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 10.0, "bob:Silent")]                    // It alone has lost the store.
+    [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 7.5, Nobody)]
+    [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 8.0, "bob:Silent")]                     // It alone has lost the store.
     // One cut cable among three: ann and bob each have the majority, carl hears both.
     [InlineData("ann", "ann bob carl", Nobody, "bob", Nobody, 2.5, "bob:Dead")]
     [InlineData("ann", "ann bob carl", Nobody, "bob", Nobody, 3.0, "bob:Dead,CutOff")]
@@ -51,7 +51,7 @@ public sealed class VerdictsTests
         for (var passed = TimeSpan.Zero; passed <= TimeSpan.FromSeconds(seconds); passed += step)
             watch.Saw(roster = roster.Pulsing(passed.Ticks + 1, l => !Names(still).Contains(l.Name)), l => !Names(unheard).Contains(l.Name), TimeSpan.FromSeconds(100) + passed);
 
-        var told = Verdicts.Of(roster, roster.Find(judge), watch, NodeTimes.Default, l => Names(broken).Contains(l.Name));
+        var told = Verdicts.Of(roster, roster.Find(judge), watch, NodeTimes.Default, l => Names(broken).Contains(l.Name), DowningRules.Default);
 
         Assert.Equal(verdicts, string.Join(' ', told.Select(v => $"{v.Life.Name}:{string.Join(',', v.Reasons)}")));
     }
@@ -72,7 +72,7 @@ public sealed class VerdictsTests
             watch.Saw(roster, l => !(second >= At(lostAt, l, 11) || (second >= 1 && second < At(backAt, l, 0))), TimeSpan.FromSeconds(100 + second));
         }
 
-        var told = Verdicts.Of(roster, roster.Find("ann"), watch, NodeTimes.Default, _ => false);
+        var told = Verdicts.Of(roster, roster.Find("ann"), watch, NodeTimes.Default, _ => false, DowningRules.Default);
 
         Assert.Equal(cutOff, string.Join(' ', told.Where(v => v.Reasons.Contains(OutReason.CutOff)).Select(v => v.Life.Name)));
 

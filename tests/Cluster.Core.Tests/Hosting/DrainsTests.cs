@@ -37,7 +37,7 @@ public sealed class DrainsTests(ITestOutputHelper output)
             await net.SayInRoomsAsync(ann);
         }
 
-        static bool Has(LocalNode node, string type) => node.Node.Shards!.Latest().Shards.Any(s => s.Type == type && s.Count > 0 && s.Node.Port == node.Port);
+        static bool Has(TestNode node, string type) => node.Node.Shards!.Latest().Shards.Any(s => s.Type == type && s.Count > 0 && s.Node.Port == node.Port);
     }
 
     private sealed class Echo : ReceiveActor

@@ -9,7 +9,7 @@ namespace ActorCluster.Tests.Nodes;
 
 public sealed class PostgresMeetingPlaceTests(PostgresServer server) : MeetingPlaceTests, IClassFixture<PostgresServer>
 {
-    private static readonly NodeTimes s_times = new() { LocksBackWithin = TimeSpan.FromSeconds(0.5) };
+    private static readonly NodeTimes s_times = NodeTimes.Default with { LocksBackWithin = TimeSpan.FromSeconds(0.5) };
 
     private readonly string _schema = PostgresServer.NewSchema();
 

@@ -12,7 +12,7 @@ public sealed class StartTests(ITestOutputHelper output)
     public async Task Nodes_that_start_at_once_on_an_empty_store_make_one_cluster()
     {
         await using var net = new TestNet(output);
-        LocalNode[] nodes = [.. new[] { "ann", "bob", "carl", "dora" }.Select(name => net.Start(name))];
+        TestNode[] nodes = [.. new[] { "ann", "bob", "carl", "dora" }.Select(name => net.Start(name))];
         await TestNet.ServeAsync(nodes);
         Assert.Equal(4, nodes.Sum(n => n.Lives));
     }
@@ -22,7 +22,7 @@ public sealed class StartTests(ITestOutputHelper output)
     [InlineData("it was silent for too long", false)]
     public async Task A_founder_that_ends_or_freezes_before_it_is_in_is_replaced(string why, bool ends)
     {
-        await using var net = new TestNet(output, new NodeTimes { DoubtAfter = TimeSpan.FromSeconds(0.5), SilentAfter = TimeSpan.FromSeconds(3) });
+        await using var net = new TestNet(output) { Times = times => times with { DoubtAfter = TimeSpan.FromSeconds(0.5), SilentAfter = TimeSpan.FromSeconds(3) } };
         var ann = net.Start("ann");
         await ann.ServesWithAsync(); // It has made the tables.
         await ann.StopAsync();
@@ -31,7 +31,7 @@ public sealed class StartTests(ITestOutputHelper output)
         Assert.True(await place.FoundAsync("c0", "", ""));
         if (ends) await place.DisposeAsync();
 
-        LocalNode[] nodes = [net.Start("bob"), net.Start("carl")];
+        TestNode[] nodes = [net.Start("bob"), net.Start("carl")];
         await TestNet.ServeAsync(nodes);
 
         Assert.StartsWith(why, nodes[0].Node.Life!.Roster.Find(7)!.Why, StringComparison.Ordinal);

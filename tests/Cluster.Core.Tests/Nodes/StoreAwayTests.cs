@@ -1,4 +1,3 @@
-using ActorCluster.Nodes;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using Npgsql;
@@ -15,14 +14,15 @@ public sealed class StoreAwayTests(ITestOutputHelper output)
     {
         using var server = new PostgresServer();
         using var cable = new StoreCable(PortOf(server.ConnectionString));
-        await using var net = new TestNet(output, new NodeTimes { SilentAfter = TimeSpan.FromSeconds(3) });
-        LocalNode[] nodes = [net.Start("ann", server.ConnectionString), net.Start("bob", server.ConnectionString), net.Start("carl", Through(cable, server))];
+        await using var net = new TestNet(output) { Times = times => times with { SilentAfter = TimeSpan.FromSeconds(3) } };
+        TestNode[] nodes = [net.Start("ann", server.ConnectionString), net.Start("bob", server.ConnectionString), net.Start("carl", Through(cable, server))];
         await TestNet.ServeAsync(nodes);
         await net.JoinRoomsAsync(nodes[0]);
 
         cable.Pull();
         await TestNet.UntilAsync("carl is out", () => nodes[0].Node.Life!.Roster.In.Count() == 2, Patience);
         await net.SayInRoomsAsync(nodes[0]);
+        await TestNet.UntilAsync("carl has found out without the store", () => nodes[2].Lives == 2, Patience);
         cable.Plug();
         await TestNet.ServeAsync(nodes);
 
@@ -34,8 +34,8 @@ public sealed class StoreAwayTests(ITestOutputHelper output)
     public async Task Where_everybody_loses_the_store_nobody_goes()
     {
         using var server = new PostgresServer();
-        await using var net = new TestNet(output, new NodeTimes { SilentAfter = TimeSpan.FromSeconds(3) });
-        LocalNode[] nodes = [net.Start("ann", server.ConnectionString), net.Start("bob", server.ConnectionString)];
+        await using var net = new TestNet(output) { Times = times => times with { SilentAfter = TimeSpan.FromSeconds(3) } };
+        TestNode[] nodes = [net.Start("ann", server.ConnectionString), net.Start("bob", server.ConnectionString)];
         await TestNet.ServeAsync(nodes);
         await net.JoinRoomsAsync(nodes[0]);
 

@@ -28,6 +28,8 @@ internal sealed class TestStore : IDisposable
 
     public StoreAddress Address { get; }
 
+    public string File => Path.Combine(_folder!.FullName, "store.db");
+
     /// <summary>Whoever has this file's lock holds up the nodes' writes to an SQLite store.</summary>
     public string Turnstile => Path.Combine(_folder!.FullName, "store.db.turnstile");
 

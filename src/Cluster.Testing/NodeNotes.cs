@@ -1,11 +1,9 @@
-using System.Collections.Concurrent;
-using System.Globalization;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Tests.Hosting;
+namespace ActorCluster.Testing;
 
 /// <summary>Takes down what nodes log, for whoever has to find out why a test failed.</summary>
-internal sealed class NodeNotes(string node, ConcurrentQueue<string> notes) : ILoggerProvider, ILogger
+internal sealed class NodeNotes(string node, Action<string> note) : ILoggerProvider, ILogger
 {
     public ILogger CreateLogger(string categoryName) => this;
 
@@ -23,6 +21,6 @@ internal sealed class NodeNotes(string node, ConcurrentQueue<string> notes) : IL
         // Akka puts the time, its thread and its address before each line, and a stack behind it.
         var text = formatter(state, exception).Split('\n')[0];
         text = text[(text.LastIndexOf("][", StringComparison.Ordinal) + 1)..];
-        notes.Enqueue(string.Create(CultureInfo.InvariantCulture, $"{DateTime.UtcNow:ss.fff} {node} {logLevel}: {text[..Math.Min(text.Length, 400)]} {exception?.Message}"));
+        note($"{node} {logLevel}: {text[..Math.Min(text.Length, 400)]} {exception?.Message}");
     }
 }

@@ -1,0 +1,35 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+
+namespace ActorCluster.Cli;
+
+/// <summary>The former engine's tool, which lies beside this one and is started as a process, so that its verbs and flags go on as they are.</summary>
+internal static class FormerTool
+{
+    public static readonly Option<bool> Flag = new("--former") { Description = "Ask the former engine's tool, also of a store that was taken over.", Recursive = true };
+
+    /// <summary>Those that only it has.</summary>
+    public static readonly (string Name, string Does)[] Verbs =
+    [
+        ("move", "copies a store from SQLite to PostgreSQL."),
+        ("reappend", "gives back rows that a store has lost."),
+        ("recover", "lets a store serve that has lost commits."),
+        ("replay", "plays one simulated run again."),
+        ("settings", "shows and changes what all nodes share."),
+        ("simulate", "plays seeded faults in virtual time."),
+    ];
+
+    public static bool IsMeant(string[] words) => words.Contains(Flag.Name) || (words is [var first, ..] && Verbs.Any(v => v.Name == first));
+
+    /// <summary>With this process's input and output; returns its exit code.</summary>
+    public static async Task<int> RunAsync(string[] words)
+    {
+        var tool = Path.Combine(AppContext.BaseDirectory, "former", "ActorCluster.Cli.dll");
+        var dotnet = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..", OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet"));
+        using var process = Process.Start(File.Exists(dotnet) ? dotnet : "dotnet", [tool, .. words.Where(w => w != Flag.Name)]);
+        using var stopped = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => process.Kill());
+        await process.WaitForExitAsync().ConfigureAwait(false);
+        return process.ExitCode;
+    }
+}

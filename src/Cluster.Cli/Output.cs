@@ -1,0 +1,42 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Spectre.Console;
+
+namespace ActorCluster.Cli;
+
+/// <summary>Prints what a verb has found: one line of JSON for programs, or tables of the same for people.</summary>
+internal sealed class Output(TextWriter writer, bool isJson)
+{
+    public static readonly Option<bool> Json = new("--json") { Description = "One line of JSON, for programs.", Recursive = true };
+
+    public static Output Of(ParseResult given) => new(given.InvocationConfiguration.Output, given.GetValue(Json));
+
+    /// <summary>Without what a terminal would obey: people choose the names of their rooms.</summary>
+    public static string Plain(string text) => string.Concat(text.Select(c => char.IsControl(c) || char.GetUnicodeCategory(c) == UnicodeCategory.Format ? ' ' : c));
+
+    public static JsonArray List(IEnumerable<JsonNode?> values) => [.. values];
+
+    public static JsonArray List(IEnumerable<string> values) => List(values.Select(v => (JsonNode?)v));
+
+    public void Show(JsonObject found, Action<Output> forPeople)
+    {
+        if (isJson) writer.WriteLine(found.ToJsonString());
+        else forPeople(this);
+    }
+
+    public void Line(string text) => writer.WriteLine(Plain(text));
+
+    /// <summary>Objects with the same fields, of which those are shown that any has a value for. Nothing where there are none.</summary>
+    public void Table(string title, JsonNode? objects)
+    {
+        if (objects is not JsonArray { Count: > 0 } rows) return;
+        var columns = rows[0]!.AsObject().Select(field => field.Key).Where(key => rows.Any(row => $"{row![key]}".Length > 0)).ToList();
+        var table = new Table().Border(TableBorder.Rounded).AddColumns([.. columns]);
+        foreach (var row in rows) table.AddRow(columns.Select(key => new Text(Plain($"{row![key]}"))));
+        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(writer), Ansi = AnsiSupport.No, ColorSystem = ColorSystemSupport.NoColors });
+        if (!console.Profile.Out.IsTerminal) console.Profile.Width = 1_000; // A row a line, for grep.
+        Line(title);
+        console.Write(table);
+    }
+}

@@ -1,0 +1,63 @@
+using System.CommandLine;
+using System.Data;
+using System.Data.Common;
+using ActorCluster.Diagnosis;
+using ActorCluster.Hosting;
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+using Microsoft.Data.Sqlite;
+using Npgsql;
+
+namespace ActorCluster.Cli;
+
+/// <summary>Which store a verb looks at: what <c>--store</c> says, else what a node would take from the environment.</summary>
+internal static class StoreOption
+{
+    private const string Forms = "sqlite:FILE or 'postgres:Host=...;Username=...;Password=...;Database=...'";
+
+    public static readonly Option<string> Store = new("--store") { Description = $"{Forms}; else Cluster__Store__Sqlite or Cluster__Store__Postgres." };
+
+    /// <summary>A verb that reads the store as it is at one moment, while nodes run or not.</summary>
+    public static Command Reading(Command verb, Func<StoreView, Output, Task<int>> read)
+    {
+        verb.Add(Store);
+        verb.SetAction((given, _) => ReadAsync(AddressOf(given), view => read(view, Output.Of(given))));
+        return verb;
+    }
+
+    public static async Task<T> ReadAsync<T>(StoreAddress store, Func<StoreView, Task<T>> read)
+    {
+        await using DbConnection connection = store.IsPostgres
+            ? new NpgsqlConnection($"{store.ConnectionString};Pooling=false")
+            : new SqliteConnection($"{store.ConnectionString};Mode=ReadOnly;Pooling=false");
+        try
+        {
+            await connection.OpenAsync().ConfigureAwait(false);
+            await using var moment = connection is SqliteConnection file ? file.BeginTransaction(deferred: true) : connection.BeginTransaction(IsolationLevel.RepeatableRead);
+            var db = new StoreSession(connection, moment);
+            var tables = await new StoreExam(db, store).TablesAsync().ConfigureAwait(false);
+            return tables.Overlaps(["ac_cluster", "ac_lease"]) ? await read(new StoreView(db, store, tables)).ConfigureAwait(false) : throw new FormerStoreException();
+        }
+        catch (Exception cause) when (StoreAwayException.IsCause(cause))
+        {
+            throw new RefusalException($"{StoreLocation.Describe(store)} cannot be read: {cause.Message}");
+        }
+    }
+
+    public static StoreAddress AddressOf(ParseResult given) => Parse(
+        given.GetValue(Store) ?? FromEnvironment("Sqlite") ?? FromEnvironment("Postgres") ?? throw new RefusalException($"name the store: --store {Forms}."));
+
+    public static StoreAddress Parse(string text)
+    {
+        var options = text.Split(':', 2, StringSplitOptions.TrimEntries) switch
+        {
+            [var kind, { Length: > 0 } file] when kind.Equals("sqlite", StringComparison.OrdinalIgnoreCase) => new StoreOptions { Sqlite = file },
+            [var kind, { Length: > 0 } server] when kind.ToLowerInvariant() is "postgres" or "postgresql" => new StoreOptions { Postgres = server },
+            _ when File.Exists(text) => new StoreOptions { Sqlite = text },
+            _ => throw new RefusalException($"a store is {Forms}."),
+        };
+        return StoreLocation.Fault(options) is { } fault ? throw new RefusalException(fault) : StoreLocation.Of(options);
+    }
+
+    private static string? FromEnvironment(string kind) => Environment.GetEnvironmentVariable($"Cluster__Store__{kind}") is { Length: > 0 } value ? $"{kind}:{value}" : null;
+}

@@ -1,0 +1,33 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using ActorCluster.Diagnosis;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Cli.Verbs;
+
+/// <summary>Examines the whole store, and adds what running nodes have found.</summary>
+internal static class CheckVerb
+{
+    public static Command Make() => StoreOption.Reading(new Command("check", "Looks for what is wrong with store, regions and settings; exits with 1 for a fault."), RunAsync);
+
+    public static JsonArray Listed(IEnumerable<Finding> findings) => Output.List(findings.Select(f => new JsonObject { ["kind"] = f.Kind, ["text"] = f.Text }));
+
+    private static async Task<int> RunAsync(StoreView store, Output output)
+    {
+        var (exam, events) = (new StoreExam(store.Db, store.Address), 0L);
+        List<Finding> found = [.. await exam.KeysAsync().ConfigureAwait(false), .. await exam.ServerAsync().ConfigureAwait(false), .. await store.FindingsAsync().ConfigureAwait(false)];
+        if (store.Tables.Contains(JournalSchema.Journal) || store.Tables.Contains(JournalSchema.Snapshots))
+        {
+            found.AddRange([.. await exam.DoublesAsync().ConfigureAwait(false), .. await exam.GapsAsync().ConfigureAwait(false)]);
+            events = await store.Db.CountAsync($"SELECT count(*) FROM {store.Address.Table(JournalSchema.Journal)}").ConfigureAwait(false);
+        }
+        var (faults, warnings) = (found.FindAll(f => f.IsFault), found.FindAll(f => !f.IsFault));
+        output.Show(new JsonObject { ["clean"] = faults.Count == 0, ["events"] = events, ["violations"] = Listed(faults), ["warnings"] = Listed(warnings) }, people =>
+        {
+            people.Table("faults", Listed(faults));
+            people.Table("warnings", Listed(warnings));
+            people.Line($"{(faults.Count == 0 ? "clean" : "faulty")}: {events:N0} events read");
+        });
+        return faults.Count == 0 ? 0 : 1;
+    }
+}

@@ -1,0 +1,39 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using ActorCluster.Hosting;
+using ActorCluster.Leases;
+
+namespace ActorCluster.Cli.Verbs;
+
+/// <summary>What the store says of the cluster.</summary>
+internal static class StatusVerb
+{
+    public static Command Make() => StoreOption.Reading(new Command("status", "Shows members, who is out and why, controllers and leases."), RunAsync);
+
+    private static async Task<int> RunAsync(StoreView store, Output output)
+    {
+        const string Member = "name, place AS incarnation, CASE state WHEN 'In' THEN 'up' WHEN 'Out' THEN 'down' ELSE 'joining' END AS status, address, url AS clients, roles, zone, why, id";
+        var members = await store.RowsAsync(Member, "ac_life", "ORDER BY place, name").ConfigureAwait(false);
+        foreach (var member in members.Select(m => m!.AsObject()))
+        {
+            // After the end of all nodes nobody is left to write that down.
+            if ((string?)member["status"] != "down" && !await Nodes.LifeSigns.HoldsLockAsync(store.Db, store.Address, (long)member["id"]!).ConfigureAwait(false))
+                (member["status"], member["why"]) = ("gone", "its process has ended, or has lost the store");
+            member.Remove("id");
+        }
+        var status = new JsonObject
+        {
+            ["store"] = StoreLocation.Describe(store.Address),
+            ["members"] = members,
+            ["controllers"] = await store.RowsAsync("name, node AS holder, token AS term", "ac_controller", "ORDER BY name").ConfigureAwait(false),
+            ["leases"] = await store.RowsAsync("owner, count(*) AS held", LeaseTable.Name, $"WHERE until > {store.Address.NowMs} GROUP BY owner ORDER BY owner").ConfigureAwait(false),
+            ["findings"] = CheckVerb.Listed(await store.FindingsAsync().ConfigureAwait(false)),
+        };
+        output.Show(status, people =>
+        {
+            people.Line($"{status["store"]}: {members.Count(m => (string?)m!["status"] == "up")} up");
+            foreach (var (title, rows) in status) people.Table(title, rows);
+        });
+        return 0;
+    }
+}

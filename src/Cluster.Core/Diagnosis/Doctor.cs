@@ -1,0 +1,112 @@
+using System.Collections.Immutable;
+using ActorCluster.Downing;
+using ActorCluster.Hosting;
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+using Akka.Actor;
+using Akka.Cluster;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Diagnosis;
+
+/// <summary>Examines a node for as long as it lives, says what it finds, and ends a life that nothing else can mend.</summary>
+/// <param name="system">Of the node.</param>
+/// <param name="life">Its life, which is in.</param>
+/// <param name="store">Its store.</param>
+/// <param name="ownTypes">Regions that every node has. Those of the program may lack a coordinator for reasons that no new start mends.</param>
+/// <param name="settings">What is dangerous in its settings, with these members.</param>
+/// <param name="log">Told each finding once.</param>
+internal sealed class Doctor(ActorSystem system, NodeLife life, StoreAddress store, ImmutableArray<string> ownTypes, Func<IReadOnlyList<Life>, IEnumerable<string>> settings, ILogger log)
+{
+    /// <summary>In rounds without a coordinator. The oldest, which should have it, begins anew first: that may mend all others.</summary>
+    private const int ToldAfter = 2, OldestAnewAfter = 3, AnewAfter = 6;
+
+    private const int NewestEvents = 100_000;
+
+    private readonly RegionExam _regions = new(system);
+    private Dictionary<string, int> _orphans = [];
+    private HashSet<RegionExam.Twin> _twins = [];
+    private List<Finding> _ofStore = [];
+    private ImmutableArray<Finding> _written = [];
+
+    /// <summary>Of the last round, faults first.</summary>
+    public ImmutableArray<Finding> Findings { get; private set; } = [];
+
+    /// <summary>Nothing keeps two owners from writing: rooms must write nothing.</summary>
+    public bool IsUnfenced => _ofStore.Exists(static f => f.IsFault);
+
+    /// <summary>Looks at the store now, and at everything again and again from then on.</summary>
+    public async Task StartAsync(TimeSpan every)
+    {
+        await ConcludeAsync([]).ConfigureAwait(false);
+        _ = Task.Run(async () =>
+        {
+            while (await Task.WhenAny(life.Ended, system.WhenTerminated, Task.Delay(every)).ConfigureAwait(false) is var first && first != life.Ended && first != system.WhenTerminated)
+            {
+                try { await ConcludeAsync(await OfRegionsAsync().ConfigureAwait(false)).ConfigureAwait(false); }
+                catch (Exception cause) { if (!life.Ended.IsCompleted) log.NotExamined(cause.Message); }
+            }
+        });
+    }
+
+    private async Task ConcludeAsync(List<Finding> ofRegions)
+    {
+        await using var line = new StoreLine(store);
+        try { _ofStore = await line.ReadAsync(db => OfStoreAsync(new StoreExam(db, store))).ConfigureAwait(false); }
+        catch (StoreAwayException) { } // The life says so; what was found last stands.
+        ImmutableArray<Finding> ofNode = [.. ofRegions, .. settings([.. life.Roster.In.UnionBy([life.Self], l => l.Id)]).Select(Finding.OfSettings)];
+        foreach (var news in _ofStore.Concat(ofNode).Except(Findings)) log.Found(news.IsFault ? LogLevel.Error : LogLevel.Warning, news.Text);
+        Findings = [.. _ofStore.Concat(ofNode).OrderByDescending(f => f.IsFault)];
+        if (ofNode.SequenceEqual(_written)) return;
+        try
+        {
+            await line.WriteAsync(db => FindingTable.WriteAsync(db, store, life.Self.Id, ofNode)).ConfigureAwait(false);
+            _written = ofNode;
+        }
+        catch (StoreAwayException) { } // In the next round.
+    }
+
+    private async Task<List<Finding>> OfStoreAsync(StoreExam exam)
+    {
+        var keys = await exam.KeysAsync().ConfigureAwait(false);
+        if (keys.Count > 0) _ofStore = keys; // Without any index the next question may take too long.
+        var doubles = keys.Count > 0 ? await exam.DoublesAsync(NewestEvents).ConfigureAwait(false) : [];
+        return [.. keys, .. doubles.Take(1).Select(f => f with { Text = "Two owners have written the journal. actorcluster check says where." }), .. await exam.ServerAsync().ConfigureAwait(false)];
+    }
+
+    private async Task<List<Finding>> OfRegionsAsync()
+    {
+        var members = life.Roster.In.ToList();
+        var isOldest = members.FirstOrDefault()?.Id == life.Self.Id;
+        var orphans = await _regions.WithoutCoordinatorAsync().ConfigureAwait(false);
+        var twins = isOldest && members.Count > 1 ? await _regions.TwinsAsync(members).ConfigureAwait(false) : [];
+        if (!IsCalm(members)) (orphans, twins) = ([], []);
+        _orphans = orphans.ToDictionary(type => type, type => _orphans.GetValueOrDefault(type) + 1);
+        var lasting = twins.Intersect(_twins).GroupBy(t => t with { Entity = "" }).Take(Finding.ToldMax).ToList();
+        _twins = twins;
+
+        if (ownTypes.FirstOrDefault(type => _orphans.GetValueOrDefault(type) >= (isOldest ? OldestAnewAfter : AnewAfter)) is { } lost) BeginAnew($"its region {lost} finds no coordinator");
+        // Nobody knows which of the two is right.
+        foreach (var member in members.Where(m => lasting.Exists(t => t.Key.IsSameShard && (t.Key.First == m.Id || t.Key.Second == m.Id))).Reverse())
+        {
+            if (member.Id == life.Self.Id) BeginAnew(OutReasons.Words(OutReason.Twin));
+            else await life.Place.DeclareOutAsync(member, OutReason.Twin).ConfigureAwait(false);
+        }
+        return [.. _orphans.Where(o => o.Value >= ToldAfter).Select(o => Orphan(o.Key)), .. lasting.Select(t => AliveTwice(t.Key, members))];
+    }
+
+    /// <summary>While members come, go or are not heard, regions are in disorder for reasons that pass.</summary>
+    private bool IsCalm(List<Life> members) =>
+        life.StoreFault is null && Cluster.Get(system).State is { Unreachable.IsEmpty: true } state
+        && state.Members.Count == members.Count && state.Members.All(m => m.Status == MemberStatus.Up && members.Exists(l => l.Is(m.UniqueAddress)));
+
+    private Finding Orphan(string type) => new(Finding.NoCoordinator, ownTypes.Contains(type), $"The region {type} on {life.Self.Name} finds no coordinator, so no shard of it opens. "
+        + (ownTypes.Contains(type) ? "The node begins anew if that lasts." : "Start the region on every node of its role; if it is there, restart the oldest of them."));
+
+    /// <remarks>Names no entity: the status is open to everybody, and the names of rooms are not.</remarks>
+    private static Finding AliveTwice(RegionExam.Twin twin, List<Life> members) => new(Finding.AliveTwice, IsFault: true,
+        $"Entities of {twin.Type} are alive twice, on {members.Find(m => m.Id == twin.First)!.Name} and on {members.Find(m => m.Id == twin.Second)!.Name}. "
+        + (twin.IsSameShard ? "Both nodes begin anew." : "Nodes put them into different shards: give all the same extractor and number of shards."));
+
+    private void BeginAnew(string why) => life.End(new NodeEnd(ExitCodes.Invariant, why, BeginsAnew: true));
+}

@@ -1,0 +1,19 @@
+namespace ActorCluster.Diagnosis;
+
+/// <summary>Something that is wrong, and of which nothing else would tell.</summary>
+/// <param name="Kind"><c>no-coordinator</c>, <c>alive-twice</c>, <c>no-unique-key</c>, <c>two-writers</c>, <c>lost-events</c> or <c>settings</c>.</param>
+/// <param name="IsFault">A promise does not hold; else a warning that one may not.</param>
+/// <param name="Text">The thing and its mend, for people.</param>
+public sealed record Finding(string Kind, bool IsFault, string Text)
+{
+    internal const string NoCoordinator = "no-coordinator";
+    internal const string AliveTwice = "alive-twice";
+    internal const string NoUniqueKey = "no-unique-key";
+    internal const string TwoWriters = "two-writers";
+    internal const string LostEvents = "lost-events";
+
+    /// <summary>So many of a kind are told.</summary>
+    internal const int ToldMax = 20;
+
+    internal static Finding OfSettings(string text) => new("settings", IsFault: false, text);
+}

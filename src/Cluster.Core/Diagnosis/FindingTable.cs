@@ -1,0 +1,29 @@
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Diagnosis;
+
+/// <summary>What the doctors of running nodes have found, for whoever has only the store.</summary>
+internal static class FindingTable
+{
+    public const string Name = "ac_finding";
+
+    public static IReadOnlyList<string> Statements(StoreAddress store) =>
+        [$"CREATE TABLE IF NOT EXISTS {store.Table(Name)}(life BIGINT NOT NULL, kind TEXT NOT NULL, is_fault INTEGER NOT NULL, said TEXT NOT NULL)"];
+
+    /// <summary>In place of what this life has said before.</summary>
+    public static async Task<bool> WriteAsync(StoreSession db, StoreAddress store, long life, IEnumerable<Finding> findings)
+    {
+        await db.RunAllAsync(
+        [
+            new($"DELETE FROM {store.Table(Name)} WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')", ("life", life)),
+            .. findings.Select(f => new StoreStatement(
+                $"INSERT INTO {store.Table(Name)} VALUES(@life, @kind, @fault, @said)", ("life", life), ("kind", f.Kind), ("fault", f.IsFault ? 1 : 0), ("said", f.Text.Replace('\0', ' ')))),
+        ]).ConfigureAwait(false);
+        return true;
+    }
+
+    /// <summary>Of members, each once.</summary>
+    public static Task<List<Finding>> ReadAsync(StoreSession db, StoreAddress store) => db.ReadAsync(
+        row => new Finding(row.GetString(0), row.GetInt32(1) != 0, row.GetString(2)),
+        $"SELECT DISTINCT kind, is_fault, said FROM {store.Table(Name)} JOIN {store.Table("ac_life")} ON id = life WHERE state = 'In' ORDER BY kind, said");
+}

@@ -1,0 +1,38 @@
+using ActorCluster.Downing;
+using ActorCluster.Hosting;
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+using Akka.Configuration;
+
+namespace ActorCluster.Diagnosis;
+
+/// <summary>Settings that are each allowed, and dangerous with others or with the members that there are.</summary>
+internal static class SettingsExam
+{
+    public static IEnumerable<string> OfAkka(Config config, int members)
+    {
+        if (config.GetString("akka.cluster.downing-provider-class") is var provider && provider != typeof(DowningProvider).AssemblyQualifiedName)
+            yield return $"akka.cluster.downing-provider-class is '{provider}': it and the store may each keep another side of a cut, and so stop both. Remove the setting.";
+        if (config.GetString($"{JournalSetup.Journal}.replay-filter.mode") is not "off" and var filter)
+            yield return $"{JournalSetup.Journal}.replay-filter.mode is '{filter}', which takes acknowledged events of a room that comes back to a node for a stranger's. Give off.";
+        if (config.GetInt("akka.cluster.min-nr-of-members") is > 1 and var least)
+            yield return $"akka.cluster.min-nr-of-members is {least}: with fewer no room opens, and no node can found the cluster. Give 1.";
+        if (config.GetInt("akka.cluster.failure-detector.monitored-by-nr-of-members") is var watched && watched < members - 1)
+            yield return $"akka.cluster.failure-detector.monitored-by-nr-of-members is {watched} with {members} members, so no node sees a whole cut. Give {members} or more.";
+        if (config.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size", null) is < 1 << 20 and var frame)
+            yield return $"akka.remote.dot-netty.tcp.maximum-frame-size is {frame} bytes: larger messages vanish, among them the list of shards. Give 4MiB.";
+    }
+
+    public static IEnumerable<string> OfDowning(DowningOptions options, ISplitBrainResolver resolver, IReadOnlyList<Life> members)
+    {
+        var voters = members.Count(m => m.Has(options.Role));
+        if (options.Role.Length > 0 && voters == 0)
+            yield return $"Cluster:Downing:Role is '{options.Role}', which no member has, so all vote. Start a node with it in Cluster:Node:Roles, or empty the key.";
+        if (voters == 0) voters = members.Count;
+        if (resolver is StaticQuorum && voters <= options.QuorumSize)
+            yield return $"Cluster:Downing:QuorumSize is {options.QuorumSize} with {voters} who vote, so any cut between them stops everybody. Start more nodes, or give less.";
+        if (resolver is KeepReferee && options.Referee.Length > 0 && members.All(m => m.Name != options.Referee))
+            yield return $"Cluster:Downing:Referee is '{options.Referee}', which is no member, so a cut {(options.Strict ? "stops everybody" : "is decided late")}. Start it, or name another one.";
+        if (resolver is OwnResolver { Fault: { } fault }) yield return fault;
+    }
+}

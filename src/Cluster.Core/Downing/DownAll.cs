@@ -1,0 +1,9 @@
+namespace ActorCluster.Downing;
+
+/// <summary>Whoever misses a member that lives stops.</summary>
+internal sealed class DownAll : ISplitBrainResolver
+{
+    public string Name => "down-all";
+
+    public TimeSpan? Wait(Side side) => null;
+}

@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using ActorCluster.Nodes;
+
+namespace ActorCluster.Downing;
+
+/// <summary>What one life makes of the rows, look after look. Without clock, network or store: nodes and <see cref="CutWalk"/> run the same.</summary>
+/// <remarks>Not thread-safe.</remarks>
+internal sealed class Judge(long self, NodeTimes times, DowningRules rules)
+{
+    /// <summary>A side that must stop does so this much later, whatever it sees by then: else the slowest node would find its rivals gone, and stay.</summary>
+    private static readonly TimeSpan StopsAfter = TimeSpan.FromSeconds(2);
+
+    private TimeSpan? _stopsAt;
+
+    public LifeWatch Watch { get; } = new();
+
+    /// <summary>Why this life must stop now; null while it need not.</summary>
+    public string? Stops { get; private set; }
+
+    /// <summary>Takes in what was just read; returns whom this life may try to declare out.</summary>
+    public ImmutableArray<(Life Life, ImmutableArray<OutReason> Reasons)> Look(Roster roster, Func<Life, bool> isHeard, Func<Life, bool> isSuspect, TimeSpan now)
+    {
+        Watch.Saw(roster, isHeard, now);
+        var me = roster.Find(self)!;
+        var verdicts = Verdicts.Of(roster, me, Watch, times, isSuspect, rules);
+        if (Verdicts.MustStop(roster, me, Watch, times, rules)) _stopsAt ??= now + StopsAfter;
+        if (now >= _stopsAt) Stops = $"its side of a cut may not go on, by {rules.Resolver.Name}";
+        return _stopsAt is null ? verdicts : [];
+    }
+}

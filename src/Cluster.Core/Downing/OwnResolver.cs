@@ -1,0 +1,27 @@
+namespace ActorCluster.Downing;
+
+/// <summary>A program's resolver, held to its word: where it fails, its side acts late, the larger one first.</summary>
+internal sealed class OwnResolver(ISplitBrainResolver own) : ISplitBrainResolver
+{
+    private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(1);
+
+    public string Name { get; } = $"own:{own.Name}";
+
+    /// <summary>How it failed first; null while it never has.</summary>
+    public string? Fault { get; private set; }
+
+    public TimeSpan? Wait(Side side)
+    {
+        try
+        {
+            var wait = own.Wait(side);
+            if (wait is null || (wait >= TimeSpan.Zero && wait <= WaitMax)) return wait;
+            Fault ??= $"The resolver {Name} gave a wait of {wait}; give 0 to {WaitMax}, or null.";
+        }
+        catch (Exception cause)
+        {
+            Fault ??= $"The resolver {Name} threw {cause.GetType().Name}: {cause.Message}";
+        }
+        return 2 * Side.Last + new KeepMajority().Wait(side);
+    }
+}

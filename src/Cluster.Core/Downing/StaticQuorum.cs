@@ -1,0 +1,9 @@
+namespace ActorCluster.Downing;
+
+/// <summary>A side with so many voters goes on; any other stops.</summary>
+internal sealed class StaticQuorum(int size) : ISplitBrainResolver
+{
+    public string Name => "static-quorum";
+
+    public TimeSpan? Wait(Side side) => side.VotersHeard >= size ? Side.First : null;
+}

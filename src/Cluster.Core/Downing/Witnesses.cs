@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using ActorCluster.Hosting;
+using ActorCluster.Nodes;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Downing;
+
+/// <summary>Asks each witness every second, so that one which has gone is known before the day of a cut. Thread-safe.</summary>
+internal sealed class Witnesses : IDisposable
+{
+    private static readonly TimeSpan Between = TimeSpan.FromSeconds(1);
+
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Word[] _words;
+
+    public Witnesses(ImmutableArray<string> witnesses, ILogger log)
+    {
+        _words = [.. witnesses.Select(w => new Word(WitnessAddress.Shown(w), false, "", null))];
+        foreach (var (place, witness) in witnesses.Index()) _ = Task.Run(() => KeepAskingAsync(place, witness, log));
+    }
+
+    public ImmutableArray<WitnessStatusLine> Status => [.. _words.Select(w => new WitnessStatusLine(w.Witness, w.IsSeen, w.Answer, w.Age?.TotalSeconds))];
+
+    /// <summary>How many have answered so lately. What they said before a cut says nothing of it.</summary>
+    public int SeenWithin(TimeSpan time) => _words.Count(w => w.IsSeen && w.Age <= time);
+
+    public void Dispose() => _stop.Cancel();
+
+    private async Task KeepAskingAsync(int place, string witness, ILogger log)
+    {
+        while (await WitnessCall.AskAsync(witness, _stop.Token).ConfigureAwait(false) is var (isSeen, answer) && !_stop.IsCancellationRequested)
+        {
+            var before = _words[place];
+            if (!isSeen && (before.IsSeen || before.At is null)) log.WitnessMissed(before.Witness, answer);
+            Volatile.Write(ref _words[place], new Word(before.Witness, isSeen, answer, Stopwatch.GetTimestamp()));
+            await Task.Delay(Between, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private sealed record Word(string Witness, bool IsSeen, string Answer, long? At)
+    {
+        public TimeSpan? Age => At is { } at ? Stopwatch.GetElapsedTime(at) : null;
+    }
+}

@@ -1,0 +1,88 @@
+using System.Text.Json.Nodes;
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+using Akka.Coordination;
+
+namespace ActorCluster.Leases;
+
+/// <summary>The rows of <c>ac_lease</c> as one life changes them: any number by one statement, and by the store's clock.</summary>
+/// <remarks>One caller at a time. Each call throws <see cref="StoreAwayException"/> where the store does not answer, and may have taken effect then.</remarks>
+internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
+{
+    public const string Name = "ac_lease";
+
+    private readonly long _life = Life.NewId();
+    private readonly StoreLine _line = new(store);
+    private readonly string _rows = store.Table(Name);
+    private readonly string _now = store.NowMs;
+    private readonly string _asked = $"""
+        WITH asked(lease, holder, lasts, doubt) AS (
+            SELECT value->>0, value->>1, CAST(value->>2 AS BIGINT), CAST(value->>3 AS BIGINT) FROM {(store.IsPostgres ? "json_array_elements(CAST(@asked AS json))" : "json_each(@asked)")})
+        """;
+
+    private LifeLock? _lock;
+
+    /// <summary>Times are milliseconds since 1970. From <c>doubted</c> on, a free lock on <c>server</c> proves that the life has ended. Rows stay, for their tokens.</summary>
+    public static IReadOnlyList<string> Statements(StoreAddress store) =>
+    [
+        $"""
+        CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
+            name TEXT PRIMARY KEY, owner TEXT NOT NULL, life BIGINT NOT NULL, token BIGINT NOT NULL, until BIGINT NOT NULL, doubted BIGINT NOT NULL, server BIGINT NOT NULL)
+        """,
+    ];
+
+    /// <summary>Makes the table and takes this life's lock, where they are missing. To be called before each of the others.</summary>
+    /// <exception cref="Hosting.ClusterStartException">The store cannot be used.</exception>
+    public async Task<LifeLock> EnterAsync()
+    {
+        if (_lock is { IsHeld: true }) return _lock;
+        // Whoever was given the table need not have the right to make it.
+        if (_lock is null && !(store.IsPostgres && await _line.ReadAsync(db => db.CountAsync("SELECT count(to_regclass(@rows))", ("rows", _rows))).ConfigureAwait(false) > 0))
+            await StorePreparation.RunAsync(store, Statements(store), reason => throw new StoreAwayException(reason, null)).ConfigureAwait(false);
+        return _lock = await _line.ReadAsync(_ => LifeLock.TakeAsync(store, _life)).ConfigureAwait(false);
+    }
+
+    /// <summary>Takes those that nobody else holds, each name once; returns their tokens.</summary>
+    public async Task<Dictionary<string, long>> TakeAsync(IReadOnlyCollection<LeaseSettings> leases)
+    {
+        var holders = await RunAsync(leases, $"SELECT name, life FROM {_rows} JOIN asked ON name = lease WHERE life <> @life AND until > {_now} AND doubted <= {_now}").ConfigureAwait(false);
+        foreach (var life in holders.Values.Distinct()) await FreeIfEndedAsync(life).ConfigureAwait(false);
+        // Rows of others are not even locked: their holder's renewal must not wait.
+        return await RunAsync(leases, $"""
+            INSERT INTO {_rows} AS held SELECT lease, holder, @life, 1, {_now} + lasts, {_now} + doubt, @server FROM asked
+            WHERE NOT EXISTS (SELECT 1 FROM {_rows} WHERE name = lease AND until > {_now} AND life <> @life) ORDER BY lease
+            ON CONFLICT (name) DO UPDATE SET owner = excluded.owner, life = @life, token = held.token + 1, until = excluded.until, doubted = excluded.doubted, server = @server
+            WHERE held.until <= {_now} OR (held.life = @life AND held.owner = excluded.owner) RETURNING name, token
+            """).ConfigureAwait(false);
+    }
+
+    /// <summary>Returns the tokens of those that are still this life's.</summary>
+    public Task<Dictionary<string, long>> RenewAsync(IReadOnlyCollection<LeaseSettings> leases) => RunAsync(leases, $"""
+        UPDATE {_rows} SET until = {_now} + lasts, doubted = {_now} + doubt, server = @server FROM asked WHERE name = lease AND owner = holder AND life = @life RETURNING name, token
+        """);
+
+    public Task ReleaseAsync(IReadOnlyCollection<LeaseSettings> leases) =>
+        RunAsync(leases, $"UPDATE {_rows} SET until = 0, life = 0 FROM asked WHERE name = lease AND owner = holder AND life = @life RETURNING name, token");
+
+    public ValueTask DisposeAsync()
+    {
+        _lock?.Dispose();
+        return _line.DisposeAsync();
+    }
+
+    private async Task FreeIfEndedAsync(long life)
+    {
+        if (!store.IsPostgres && !LifeLock.IsFileFree(store, life)) return;
+        var proof = store.IsPostgres ? $"AND doubted <= {_now} AND server = {LifeLock.ThisServer} AND (SELECT pg_try_advisory_xact_lock(@life))" : "";
+        await _line.WriteAsync(db => db.RunAsync($"UPDATE {_rows} SET until = 0, life = 0 WHERE life = @life {proof}", ("life", life))).ConfigureAwait(false);
+    }
+
+    private async Task<Dictionary<string, long>> RunAsync(IReadOnlyCollection<LeaseSettings> leases, string sql)
+    {
+        if (leases.Count == 0) return [];
+        var asked = new JsonArray([.. leases.Select(l => new JsonArray(
+            l.LeaseName, l.OwnerName, (long)l.TimeoutSettings.HeartbeatTimeout.TotalMilliseconds, store.IsPostgres ? (long)LeaseHold.WithoutLock(l.TimeoutSettings).TotalMilliseconds : 0))]);
+        return (await _line.WriteAsync(db => db.ReadAsync(
+            row => (row.GetString(0), row.GetInt64(1)), $"{_asked} {sql}", ("asked", asked.ToJsonString()), ("life", _life), ("server", _lock!.Server))).ConfigureAwait(false)).ToDictionary();
+    }
+}

@@ -1,0 +1,85 @@
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+using Npgsql;
+
+namespace ActorCluster.Leases;
+
+/// <summary>Shows others that the holder of leases lives: a lock that ends with its process.</summary>
+internal sealed class LifeLock : IDisposable
+{
+    /// <summary>Tells one run of a PostgreSQL server from all others: a lock that was taken in another one proves nothing by being free.</summary>
+    public const string ThisServer = "CAST(extract(epoch FROM pg_postmaster_start_time()) * 1000000 AS BIGINT)";
+
+    private readonly CancellationTokenSource _ended = new();
+
+    private LifeLock(long server) => Server = server;
+
+    /// <summary>Where it was taken; 0 on SQLite.</summary>
+    public long Server { get; }
+
+    public bool IsHeld => !_ended.IsCancellationRequested;
+
+    public static async Task<LifeLock> TakeAsync(StoreAddress store, long life)
+    {
+        if (store.IsPostgres) return await InSessionAsync(store, life).ConfigureAwait(false);
+        Directory.CreateDirectory(SqliteMeetingPlace.FolderOf(store));
+        var (taken, file) = (new LifeLock(0), Open(store, life));
+        taken._ended.Token.Register(file.Dispose);
+        if (!IsFileFree(store, life)) return taken;
+        taken.Dispose();
+        throw new IOException($"{SqliteMeetingPlace.FolderOf(store)} is on a file system that keeps no locks. Put the store on a local disk.");
+    }
+
+    /// <summary>On SQLite: whether a life has ended.</summary>
+    public static bool IsFileFree(StoreAddress store, long life)
+    {
+        try
+        {
+            Open(store, life).Dispose();
+            return true;
+        }
+        catch (Exception held) when (held is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
+    public void Dispose() => _ended.Cancel();
+
+    private static FileStream Open(StoreAddress store, long life) =>
+        new(Path.Combine(SqliteMeetingPlace.FolderOf(store), $"{life:x16}.leases"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0, FileOptions.DeleteOnClose);
+
+    /// <remarks>The session sends nothing and is not probed for hours, so no cut ends it: the server would take that for a death.</remarks>
+    private static async Task<LifeLock> InSessionAsync(StoreAddress store, long life)
+    {
+        var text = new NpgsqlConnectionStringBuilder(store.ConnectionString) { Pooling = false, Enlist = false, Timeout = 3, KeepAlive = 0, ApplicationName = "actorcluster leases" };
+        text.Options = $"{text.Options} -c idle_session_timeout=0 -c tcp_keepalives_idle=60 -c tcp_keepalives_interval=120 -c tcp_keepalives_count=60 -c tcp_user_timeout=0".Trim();
+        var connection = new NpgsqlConnection(text.ConnectionString);
+        try
+        {
+            await connection.OpenAsync().ConfigureAwait(false);
+            // Shared: the server may still believe in the session before this one.
+            var taken = new LifeLock(await new StoreSession(connection, null, 3).CountAsync($"SELECT {ThisServer} FROM pg_advisory_lock_shared(@life)", ("life", life)).ConfigureAwait(false));
+            _ = taken.EndWithAsync(connection);
+            return taken;
+        }
+        catch
+        {
+            await connection.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    private async Task EndWithAsync(NpgsqlConnection connection)
+    {
+        try
+        {
+            while (true) await connection.WaitAsync(_ended.Token).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is OperationCanceledException || StoreAwayException.IsCause(cause))
+        {
+            Dispose();
+            await connection.DisposeAsync().ConfigureAwait(false);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+using System.Data.Common;
+using ActorCluster.Nodes;
+using Microsoft.Data.Sqlite;
+using Npgsql;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>A connection of one's own, made anew after a failure. Thread-safe: one call at a time.</summary>
+/// <param name="store">To which.</param>
+/// <param name="opened">Run on each new connection.</param>
+internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? opened = null) : IAsyncDisposable
+{
+    private const int SecondsMax = 3;
+
+    private readonly SemaphoreSlim _turn = new(1);
+    private readonly WriteTurn _writers = new(store);
+    private StoreSession? _session;
+    private bool _isClosed;
+
+    /// <exception cref="StoreAwayException">The store did not answer.</exception>
+    public async Task<T> ReadAsync<T>(Func<StoreSession, Task<T>> call)
+    {
+        await _turn.WaitAsync().ConfigureAwait(false);
+        try
+        {
+            await store.Reach().ConfigureAwait(false);
+            ObjectDisposedException.ThrowIf(_isClosed, this);
+            return await call(_session ?? await OpenAsync().ConfigureAwait(false)).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (StoreAwayException.IsCause(cause))
+        {
+            await CloseAsync().ConfigureAwait(false);
+            throw new StoreAwayException(cause.Message, cause);
+        }
+        finally
+        {
+            _writers.Leave();
+            _turn.Release();
+        }
+    }
+
+    /// <exception cref="StoreAwayException">The store did not answer; it may be written.</exception>
+    public Task<T> WriteAsync<T>(Func<StoreSession, Task<T>> call) => ReadAsync(async db =>
+    {
+        await _writers.EnterAsync().ConfigureAwait(false);
+        return await call(db).ConfigureAwait(false);
+    });
+
+    /// <summary>All of it or nothing. On SQLite nobody else writes meanwhile.</summary>
+    /// <exception cref="StoreAwayException">The store did not answer; it may be written.</exception>
+    public Task<T> TransactAsync<T>(Func<StoreSession, Task<T>> work) => WriteAsync(db => Task.Run(async () => // On a thread that SQLite's driver may block.
+    {
+        await using var transaction = await db.Connection.BeginTransactionAsync().ConfigureAwait(false);
+        var result = await work(new StoreSession(db.Connection, transaction, SecondsMax)).ConfigureAwait(false);
+        await transaction.CommitAsync().ConfigureAwait(false);
+        return result;
+    }));
+
+    public async ValueTask DisposeAsync()
+    {
+        await _turn.WaitAsync().ConfigureAwait(false);
+        _isClosed = true;
+        await CloseAsync().ConfigureAwait(false);
+        _writers.Dispose();
+        _turn.Release();
+    }
+
+    private async Task<StoreSession> OpenAsync()
+    {
+        DbConnection connection = store.IsPostgres
+            ? new NpgsqlConnection(PostgresMeetingPlace.Lasting(store.ConnectionString))
+            : new SqliteConnection(new SqliteConnectionStringBuilder(store.ConnectionString) { Pooling = false, DefaultTimeout = SecondsMax - 1 }.ConnectionString);
+        var db = _session = new StoreSession(connection, null, store.IsPostgres ? SecondsMax : SecondsMax - 1); // SQLite's own patience comes on top.
+        await connection.OpenAsync().ConfigureAwait(false);
+        if (!store.IsPostgres) await db.RunAsync("PRAGMA busy_timeout = 1000").ConfigureAwait(false);
+        if (opened is not null) await opened(db).ConfigureAwait(false);
+        return db;
+    }
+
+    private async Task CloseAsync()
+    {
+        if (_session is not null) await _session.Connection.DisposeAsync().ConfigureAwait(false);
+        _session = null;
+    }
+}

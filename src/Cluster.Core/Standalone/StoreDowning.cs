@@ -1,0 +1,96 @@
+using System.Diagnostics;
+using ActorCluster.Downing;
+using ActorCluster.Hosting;
+using ActorCluster.Nodes;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.Event;
+
+namespace ActorCluster.Standalone;
+
+/// <summary>Gives a plain member a life in the store, and ends the member with it.</summary>
+internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, DowningRules rules) : UntypedActor
+{
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250);
+
+    private readonly CancellationTokenSource _stop = new();
+    private readonly ExtendedActorSystem _system = (ExtendedActorSystem)Context.System;
+    private readonly AkkaLogger _log = new(Context.GetLogger());
+    private readonly NodeTimes _times = NodeTimes.Of(options.Downing, options.Store.Postgres.Length > 0);
+    private readonly Dictionary<UniqueAddress, long> _strangers = [];
+    private volatile NodeLife? _life;
+
+    protected override void PreStart()
+    {
+        Action<Address> suspect = address => _life?.Suspect(address), shunned = by => _life?.Shunned(by);
+        Context.ActorOf(Props.Create(() => new CrashEvidence(suspect, shunned)), "crash-evidence");
+        _ = Task.Run(LiveAsync);
+        _ = Task.Run(GuardAsync);
+    }
+
+    protected override void PostStop() => _stop.Cancel();
+
+    protected override void OnReceive(object message) => Unhandled(message);
+
+    private async Task LiveAsync()
+    {
+        var store = StoreLocation.Of(options.Store);
+        try
+        {
+            var isTold = false;
+            await StorePreparation.RunAsync(store, NodeSchema.Statements(store), reason =>
+            {
+                if (!isTold) _log.Waits(reason);
+                isTold = true;
+            }, _stop.Token).ConfigureAwait(false);
+            using var witnesses = new Witnesses(options.Downing.WitnessList, _log);
+            var (place, self) = (MeetingPlace.At(store, _times), Life.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}"));
+            var entering = new Entering(cluster, place, self, rules.Shared(options.Downing), _times);
+            await using var life = _life = new NodeLife(_system, place, self, entering, rules with { WitnessesSeen = witnesses.SeenWithin }, _times, _log);
+            life.Start();
+            if (await Task.WhenAny(life.Ended, Task.Delay(Timeout.Infinite, _stop.Token)).ConfigureAwait(false) == life.Ended) Stop();
+        }
+        catch (ClusterStartException refused)
+        {
+            _log.Refused(refused.Message);
+            Stop();
+        }
+        catch (OperationCanceledException)
+        {
+            // The system has ended before the store answered.
+        }
+    }
+
+    /// <summary>Beside the life's own loop, which may hang in a call to the store.</summary>
+    private async Task GuardAsync()
+    {
+        for (var started = Stopwatch.GetTimestamp(); !_stop.IsCancellationRequested; await Task.Delay(Tick).ConfigureAwait(false))
+        {
+            var unheard = cluster.State.Members
+                .Where(m => m.Status is not (MemberStatus.Down or MemberStatus.Exiting) && !cluster.FailureDetector.IsAvailable(m.Address)).Select(m => m.UniqueAddress).ToList();
+            // Nothing fences the actors of a plain system, and whoever is not heard may have the store.
+            if (unheard.Count > 0 && Stopwatch.GetElapsedTime(_life?.ReadAt ?? started) >= _times.LostAfter)
+            {
+                _log.Ends($"it has lost both the store and {unheard[0].Address}, so others may go on without it");
+                Stop();
+                return;
+            }
+            if (_life is { Joined.IsCompleted: true, Ended.IsCompleted: false } life) DownStrangers(unheard.FindAll(m => !life.Roster.Lives.Any(l => l.Is(m))));
+        }
+    }
+
+    /// <summary>A member that went before it had a row cannot be declared out there, and would keep all others from coming and going.</summary>
+    private void DownStrangers(List<UniqueAddress> unheard)
+    {
+        foreach (var back in _strangers.Keys.Except(unheard).ToList()) _strangers.Remove(back);
+        foreach (var member in unheard)
+            if (!_strangers.TryAdd(member, Stopwatch.GetTimestamp()) && Stopwatch.GetElapsedTime(_strangers[member]) >= 2 * _times.SilentAfter) cluster.Down(member.Address);
+    }
+
+    private void Stop()
+    {
+        if (cluster.IsTerminated) return;
+        cluster.Down(cluster.SelfAddress);
+        if (cluster.Settings.RunCoordinatedShutdownWhenDown) _ = CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
+    }
+}

@@ -1,0 +1,32 @@
+using ActorCluster.Downing;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.Configuration;
+
+namespace ActorCluster.Standalone;
+
+/// <summary>Lets a database decide who is out, for any Akka.NET cluster, however its nodes find each other.</summary>
+/// <remarks>Name it as <c>akka.cluster.downing-provider-class</c>, and the database as <c>actorcluster.store.sqlite</c> or <c>.postgres</c>.</remarks>
+public sealed class StoreDowningProvider : IDowningProvider
+{
+    /// <summary>Called by Akka.Cluster.</summary>
+    /// <exception cref="ConfigurationException">Settings cannot be; one line for each.</exception>
+    public StoreDowningProvider(ActorSystem system, Cluster cluster)
+    {
+        ArgumentNullException.ThrowIfNull(system);
+        var config = system.Settings.Config;
+        var options = StandaloneOptions.Of(config);
+        var rules = DowningRules.Of(options.Downing, config.GetString("actorcluster.resolver-class", "") is { Length: > 0 } own ? Make(own) : null);
+        DownRemovalMargin = config.GetTimeSpan("actorcluster.down-removal-margin", TimeSpan.FromSeconds(3));
+        DowningActorProps = Props.Create(() => new StoreDowning(cluster, options, rules));
+    }
+
+    /// <summary>Time for a node that has lost both its links and the store to stop its actors: <c>actorcluster.down-removal-margin</c>, 3 s.</summary>
+    public TimeSpan DownRemovalMargin { get; }
+
+    /// <inheritdoc />
+    public Props DowningActorProps { get; }
+
+    private static ISplitBrainResolver Make(string name) => Type.GetType(name)?.GetConstructor([])?.Invoke(null) as ISplitBrainResolver
+        ?? throw new ConfigurationException($"actorcluster.resolver-class is '{name}'; give 'Type, Assembly' of an {nameof(ISplitBrainResolver)} whose constructor takes nothing.");
+}

@@ -1,0 +1,142 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using ActorCluster.Hosting;
+using ActorCluster.Nodes;
+using Akka.Hosting;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Testing;
+
+/// <summary>Real nodes with rooms and presence in a test's process, linked over loopback, on an SQLite file of their own. Times are those of production.</summary>
+/// <param name="output">Gets what the nodes have logged, at the end.</param>
+public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
+{
+    internal static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
+    private const int NotesMax = 10_000;
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-test-");
+    private readonly ConcurrentQueue<TestNode> _nodes = [];
+    private readonly ConcurrentQueue<string> _notes = [];
+
+    /// <summary>What your program adds after <c>WithClusterNode</c>. Run for each life of each node.</summary>
+    public Action<AkkaConfigurationBuilder> With { get; init; } = _ => { };
+
+    /// <summary>Services of your program, by the node's name.</summary>
+    public Action<string, IServiceCollection> Services { get; init; } = (_, _) => { };
+
+    /// <summary>Settings, by the node's name.</summary>
+    public Action<string, ClusterOptions> Settings { get; init; } = (_, _) => { };
+
+    /// <summary>The newest 10,000 lines that nodes have logged, with what was done to them in between.</summary>
+    public IReadOnlyCollection<string> Notes => _notes;
+
+    /// <summary>Path of the SQLite file.</summary>
+    public string Store => Path.Combine(Folder, "cluster.db");
+
+    internal string Folder => _folder.FullName;
+
+    internal Func<NodeTimes, NodeTimes> Times { get; init; } = times => times;
+
+    internal IEnumerable<TestNode> Nodes => _nodes;
+
+    /// <summary>Waits until all of them serve, together and with nobody else.</summary>
+    /// <exception cref="TimeoutException">Not within a minute.</exception>
+    public static async Task ServeAsync(params TestNode[] nodes)
+    {
+        await foreach (var served in Task.WhenEach(nodes.Select(node => node.ServesWithAsync([.. nodes.Where(n => n != node)]))).ConfigureAwait(false))
+            await served.ConfigureAwait(false);
+    }
+
+    /// <summary>Looks again and again until something is so, and returns what it found then. A look that throws counts as not yet.</summary>
+    /// <param name="expected">In words, for the message.</param>
+    /// <param name="look">Finds how it is.</param>
+    /// <param name="isSo">Whether that is it.</param>
+    /// <param name="within">A minute by default.</param>
+    /// <exception cref="TimeoutException">What was expected, and what was found last.</exception>
+    public static async Task<T> UntilAsync<T>(string expected, Func<Task<T>> look, Func<T, bool> isSo, TimeSpan? within = null)
+    {
+        ArgumentNullException.ThrowIfNull(look);
+        ArgumentNullException.ThrowIfNull(isSo);
+        using var limit = new CancellationTokenSource(within ?? Patience);
+        var (found, failure) = ("no answer", (Exception?)null);
+        for (; !limit.IsCancellationRequested; await Task.Delay(20).ConfigureAwait(false))
+        {
+            try
+            {
+                var value = await look().WaitAsync(limit.Token).ConfigureAwait(false);
+                if (isSo(value)) return value;
+                (found, failure) = (value is System.Collections.IEnumerable many and not string ? $"[{string.Join(", ", many.Cast<object>().Take(100))}]" : $"{value}", null);
+            }
+            catch (Exception cause)
+            {
+                if (!limit.IsCancellationRequested) (found, failure) = ($"{cause.GetType().Name}: {cause.Message}", cause);
+            }
+        }
+        throw new TimeoutException(string.Create(CultureInfo.InvariantCulture, $"Expected within {(within ?? Patience).TotalSeconds} s: {expected}. Found: {found}"), failure);
+    }
+
+    /// <inheritdoc cref="UntilAsync{T}(string, Func{Task{T}}, Func{T, bool}, TimeSpan?)" />
+    public static Task<T> UntilAsync<T>(string expected, Func<T> look, Func<T, bool> isSo, TimeSpan? within = null) => UntilAsync<T>(expected, () => Task.FromResult(look()), isSo, within);
+
+    /// <summary>Waits until something is true.</summary>
+    /// <exception cref="TimeoutException">What was expected.</exception>
+    public static Task UntilAsync(string expected, Func<bool> isSo, TimeSpan? within = null) => UntilAsync(expected, isSo, so => so, within);
+
+    /// <summary>Starts a node, without waiting for it.</summary>
+    /// <param name="name">That of one which has crashed or stopped brings it back, without its cuts.</param>
+    /// <param name="store">A connection string of PostgreSQL, or another file.</param>
+    /// <param name="port">For its links; a free one by default.</param>
+    public TestNode Start(string name, string? store = null, int? port = null)
+    {
+        var node = new TestNode(this, name, store ?? Store, port ?? FreePort());
+        _nodes.Enqueue(node);
+        return node;
+    }
+
+    /// <summary>Starts nodes one after the other, so that the first is the oldest; returns when all serve.</summary>
+    public async Task<TestNode[]> StartInOrderAsync(params string[] names)
+    {
+        ArgumentNullException.ThrowIfNull(names);
+        var (nodes, started) = (new List<TestNode>(), Stopwatch.StartNew());
+        foreach (var name in names)
+        {
+            nodes.Add(Start(name));
+            await ServeAsync([.. _nodes.Where(n => !n.Ended.IsCompleted).Union(nodes)]).ConfigureAwait(false);
+        }
+        Note($"-- all serve after {started.Elapsed.TotalSeconds:0.0} s");
+        return [.. nodes];
+    }
+
+    /// <summary>Adds a line to <see cref="Notes"/>.</summary>
+    public void Note(string text)
+    {
+        _notes.Enqueue(string.Create(CultureInfo.InvariantCulture, $"{DateTime.UtcNow:mm:ss.fff} {text}"));
+        if (_notes.Count > NotesMax) _notes.TryDequeue(out _);
+    }
+
+    /// <summary>Waits until a node has logged that.</summary>
+    public Task NotedAsync(string text) => UntilAsync($"a node says '{text}'", () => _notes.Any(n => n.Contains(text, StringComparison.Ordinal)));
+
+    /// <summary>Ends all nodes and removes their files.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        GC.SuppressFinalize(this);
+        try { await Task.WhenAll(_nodes.Select(n => n.CrashAsync())).ConfigureAwait(false); }
+        finally { foreach (var note in _notes) output?.WriteLine(note); }
+        using (var own = new SqliteConnection(StoreLocation.Of(new StoreOptions { Sqlite = Store }).ConnectionString)) SqliteConnection.ClearPool(own);
+        if (Directory.Exists(Folder)) _folder.Delete(recursive: true);
+    }
+
+    internal static int FreePort()
+    {
+        using var probe = new TcpListener(IPAddress.Loopback, 0);
+        probe.Start();
+        return ((IPEndPoint)probe.LocalEndpoint).Port;
+    }
+}

@@ -1,0 +1,233 @@
+using System.Collections.Concurrent;
+using ActorCluster.ChatRooms;
+using ActorCluster.Controller;
+using ActorCluster.Hosting;
+using Akka.Actor;
+using Akka.Hosting;
+using Akka.Remote;
+using Akka.Remote.Transport;
+using Akka.TestKit;
+using Akka.TestKit.Xunit2;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Direction = Akka.Remote.Transport.ThrottleTransportAdapter.Direction;
+
+namespace ActorCluster.Testing;
+
+/// <summary>A node of a <see cref="TestCluster"/> with all its lives: when it is declared out it begins anew, as a program does. Cuts outlast that.</summary>
+public sealed class TestNode
+{
+    private readonly TestCluster _cluster;
+    private readonly string _store;
+    private readonly Plug _plug = new();
+    private readonly ConcurrentDictionary<TestNode, bool> _isCutFrom = [];
+    private volatile IHost? _host;
+    private volatile ClusterNode? _node;
+    private volatile ActorSystem? _system;
+    private volatile bool _isOver;
+    private volatile string? _refusal;
+    private int _lives;
+
+    internal TestNode(TestCluster cluster, string name, string store, int port)
+    {
+        (_cluster, Name, _store, Port) = (cluster, name, store, port);
+        Ended = Task.Run(() => ClusterHost.RunAsync([], Build));
+    }
+
+    /// <summary>As it was started.</summary>
+    public string Name { get; }
+
+    /// <summary>Of its links, in all its lives.</summary>
+    public int Port { get; }
+
+    /// <summary>With the code with which its process would exit.</summary>
+    public Task<int> Ended { get; }
+
+    /// <summary>How often it has begun.</summary>
+    public int Lives => _lives;
+
+    /// <summary>It is a member, and has the store.</summary>
+    public bool IsServing => !_isOver && !_plug.IsFrozen && _node is { State: HostState.Serving };
+
+    /// <summary>Of its present life, like all services.</summary>
+    public ActorSystem System => Get<ActorSystem>();
+
+    /// <summary>Rooms, as programs on this node call them.</summary>
+    public IChatRooms Rooms => Get<IChatRooms>();
+
+    /// <summary>Who runs what, as this node knows it.</summary>
+    public IControllers Controllers => Get<IControllers>();
+
+    /// <summary>What <c>/cluster/status</c> would say.</summary>
+    public ClusterStatus Status => Get<IGatewayNode>().Status();
+
+    internal ClusterNode Node => _node ?? throw NotBegun;
+
+    private InvalidOperationException NotBegun => new($"{Name} has not begun: await {nameof(ServesWithAsync)} first.");
+
+    /// <summary>A service of its present life.</summary>
+    public T Get<T>()
+        where T : notnull => (_host ?? throw NotBegun).Services.GetRequiredService<T>();
+
+    /// <summary>A region, or another actor, that your program has registered.</summary>
+    public IActorRef Region<T>() => Get<IRequiredActor<T>>().ActorRef;
+
+    /// <summary>A probe of Akka's test kit in its present life.</summary>
+    public TestProbe CreateTestProbe() => new(System, new XunitAssertions());
+
+    /// <summary>Waits until it serves, in this life or a later one, together with exactly these nodes.</summary>
+    /// <exception cref="TimeoutException">Not within a minute; says how it is.</exception>
+    /// <exception cref="InvalidOperationException">It has ended; says why.</exception>
+    public async Task ServesWithAsync(params TestNode[] others)
+    {
+        var wanted = Among(others.Select(o => o.Name).Append(Name));
+        await TestCluster.UntilAsync(
+            wanted, () => Ended.IsCompleted ? wanted : IsServing ? Among(Node.Nodes.Select(n => n.Name)) : Get<IGatewayNode>().Readiness.Reason, found => found == wanted).ConfigureAwait(false);
+        if (Ended.IsCompleted) throw new InvalidOperationException($"{Name} has ended with {await Ended.ConfigureAwait(false)}: {_refusal ?? _node?.End?.Reason}");
+
+        string Among(IEnumerable<string> names) => $"{Name} serves among {string.Join(", ", names.Order(StringComparer.Ordinal))}";
+    }
+
+    /// <summary>From now on what is sent between this node and these vanishes.</summary>
+    public Task CutAsync(params TestNode[] others) => SetCutsAsync("is cut from", others, there: true, back: true);
+
+    /// <summary>From now on what this node sends to these vanishes; what they send arrives.</summary>
+    public Task CutOneWayAsync(params TestNode[] others) => SetCutsAsync("cannot send to", others, there: true, back: null);
+
+    /// <summary>Mends its links with these, both ways; without any, with all.</summary>
+    public Task HealAsync(params TestNode[] others) => SetCutsAsync("is linked with", others is [] ? [.. _cluster.Nodes.Except([this])] : others, there: false, back: false);
+
+    /// <summary>From now on all that it asks of the cluster's store fails. Connections of your own are not touched.</summary>
+    public void CutStore() => Noted("loses the store").IsStoreCut = true;
+
+    /// <summary>Gives it the store back.</summary>
+    public void HealStore() => Noted("has the store").IsStoreCut = false;
+
+    /// <summary>Its actors on the default dispatcher stand still, its calls to the store wait, and its links are silent. Tasks and threads of your own go on.</summary>
+    public Task FreezeAsync()
+    {
+        Noted("is frozen").Freeze();
+        return ThrottleAllAsync();
+    }
+
+    /// <summary>It goes on where it stood, and finds out what has happened meanwhile.</summary>
+    public Task ThawAsync()
+    {
+        Noted("thaws").Thaw();
+        return ThrottleAllAsync();
+    }
+
+    /// <summary>Stops it in good order; returns the exit code.</summary>
+    public Task<int> StopAsync() => EndAsync(() => Task.Run(Get<IHostApplicationLifetime>().StopApplication));
+
+    /// <summary>Ends it as if its process were killed: its connections close, its locks are free, and it tells no other node.</summary>
+    public Task CrashAsync()
+    {
+        Noted("crashes").IsStoreCut = true;
+        return EndAsync(async () =>
+        {
+            if (_node is { Life: { } life, System: ExtendedActorSystem system } node)
+            {
+                if (node.Controllers is { } controllers) await controllers.DisposeAsync().ConfigureAwait(false); // Work ends with its process.
+                await life.Place.DisposeAsync().ConfigureAwait(false);
+                system.Abort();
+                await system.WhenTerminated.ConfigureAwait(false);
+            }
+            Get<IHostApplicationLifetime>().StopApplication();
+        });
+    }
+
+    /// <inheritdoc />
+    public override string ToString() => Name;
+
+    private async Task<int> EndAsync(Func<Task> end)
+    {
+        _isOver = true;
+        _plug.Thaw();
+        IHost? told = null;
+        // A life that is being built hears of it once it is there.
+        await TestCluster.UntilAsync<bool>($"{Name} ends", async () =>
+        {
+            if (Ended.IsCompleted || told == _host) return Ended.IsCompleted;
+            told = _host;
+            await end().ConfigureAwait(false);
+            return false;
+        }, has => has).ConfigureAwait(false);
+        return await Ended.ConfigureAwait(false);
+    }
+
+    private Plug Noted(string what)
+    {
+        _cluster.Note($"-- {Name} {what}");
+        return _plug;
+    }
+
+    private Task SetCutsAsync(string what, TestNode[] others, bool there, bool? back)
+    {
+        if (there && (others is [] || others.Contains(this))) throw new ArgumentException($"Name the other nodes from which {Name} is cut.", nameof(others));
+        Noted($"{what} {string.Join<TestNode>(", ", others)}");
+        foreach (var other in others) (_isCutFrom[other], other._isCutFrom[this]) = (there, back ?? other._isCutFrom.GetValueOrDefault(this));
+        return ThrottleAllAsync();
+    }
+
+    /// <summary>At once, as a cable does.</summary>
+    private Task ThrottleAllAsync() => Task.WhenAll(_cluster.Nodes.Select(node => node.ThrottleAsync()));
+
+    private async Task ThrottleAsync()
+    {
+        if (_system is not ExtendedActorSystem { Provider: IRemoteActorRefProvider remote } system) return;
+        var set = Task.WhenAll(_cluster.Nodes.Where(peer => peer != this && !peer._isOver).Select(async peer =>
+        {
+            var address = new Address("akka", system.Name, "127.0.0.1", peer.Port);
+            var (sends, receives) = (Reaches(peer), peer.Reaches(this));
+            // Links that are made later go by the last order alone.
+            if (sends || receives) await remote.Transport.ManagementCommand(new SetThrottle(address, Way(sends, receives), Unthrottled.Instance)).ConfigureAwait(false);
+            if (!sends || !receives) await remote.Transport.ManagementCommand(new SetThrottle(address, Way(!sends, !receives), Blackhole.Instance)).ConfigureAwait(false);
+        }));
+        await Task.WhenAny(set, system.WhenTerminated).ConfigureAwait(false); // The next life sets them at its start.
+
+        static Direction Way(bool send, bool receive) => send && receive ? Direction.Both : send ? Direction.Send : Direction.Receive;
+    }
+
+    private bool Reaches(TestNode peer) => !_plug.IsFrozen && !peer._plug.IsFrozen && !_isCutFrom.GetValueOrDefault(peer);
+
+    private IHost Build(string[] args)
+    {
+        if (_isOver) throw new ClusterStartException($"{Name} has no other life in this test.");
+        var builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Logging.AddProvider(new NodeNotes(Name, _cluster.Note));
+        _cluster.Services(Name, builder.Services);
+        builder.Services.AddClusterServices();
+        builder.Services.AddAkka("collab", akka =>
+        {
+            akka.WithActors((system, _) =>
+            {
+                _system = system;
+                return ThrottleAsync();
+            });
+            try { akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), Set).WithPresence().WithChatRooms(); }
+            catch (ClusterStartException refused)
+            {
+                _refusal = refused.Message;
+                throw;
+            }
+            _cluster.With(akka);
+            akka.AddSetup(_plug).AddHocon(PluggedExecutor.Settings + "\nakka { stdout-loglevel = OFF, remote.dot-netty.tcp.applied-adapters = [trttl] }", HoconAddMode.Prepend);
+            akka.ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory().LogLevel = Akka.Event.LogLevel.WarningLevel);
+            var node = _node = ClusterNode.Of(akka);
+            node.Times = _cluster.Times(node.Times);
+        });
+        _host = builder.Build();
+        Interlocked.Increment(ref _lives);
+        return _host;
+    }
+
+    private void Set(ClusterOptions options)
+    {
+        (options.Secret, options.Data) = ("only for tests", Path.Combine(_cluster.Folder, Name));
+        options.Store = _store.Contains("Host=", StringComparison.OrdinalIgnoreCase) ? new() { Postgres = _store } : new() { Sqlite = _store };
+        _cluster.Settings(Name, options);
+        (options.Node.Name, options.Node.Link, options.Store.Reach) = (Name, $"127.0.0.1:{Port}", _plug.ReachStoreAsync);
+    }
+}
