@@ -19,6 +19,10 @@ public sealed class NemesisTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task Clients_leave_a_node_that_has_lost_its_links_and_the_store() =>
+        Assert.InRange((await RunAsync("--scenario", "stranded", "--nodes", "2")).GetProperty("maxMs").GetInt64(), 2_000, 20_000);
+
+    [Fact]
     public void One_seed_is_one_plan()
     {
         static string Of(int seed)

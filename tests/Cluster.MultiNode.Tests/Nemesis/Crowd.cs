@@ -8,9 +8,9 @@ namespace ActorCluster.MultiNode.Tests.Nemesis;
 /// <summary>Users who talk whatever happens, and write down what they did and saw.</summary>
 internal sealed class Crowd : IAsyncDisposable
 {
+    public static readonly TimeSpan SilenceLimit = TimeSpan.FromSeconds(3);
+
     private const int PipelineMax = 4;
-    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(60);
-    private static readonly TimeSpan SilenceLimit = TimeSpan.FromSeconds(3);
     private readonly List<User> _users = [];
     private readonly CancellationTokenSource _enough = new();
     private Task _talking = Task.CompletedTask;
@@ -25,7 +25,7 @@ internal sealed class Crowd : IAsyncDisposable
     public ConcurrentQueue<string> Errors { get; } = [];
 
     /// <summary>All users are in their rooms and talk. Their first node is another for each.</summary>
-    public static async Task<Crowd> GatherAsync(IReadOnlyList<Uri> hosts, int users)
+    public static async Task<Crowd> GatherAsync(IReadOnlyList<Uri> hosts, int users, TimeSpan pause)
     {
         var crowd = new Crowd();
         for (var i = 0; i < users; i++)
@@ -34,11 +34,11 @@ internal sealed class Crowd : IAsyncDisposable
             crowd._users.Add(user);
             await user.JoinAsync();
         }
-        crowd._talking = Task.WhenAll(crowd._users.Select(u => Task.Run(() => u.TalkAsync(crowd._enough.Token))));
+        crowd._talking = Task.WhenAll(crowd._users.Select(u => Task.Run(() => u.TalkAsync(pause, crowd._enough.Token))));
         return crowd;
     }
 
-    /// <summary>Waits until every user was answered after a moment and waits for nothing that is older.</summary>
+    /// <summary>Waits until every user was answered, in each of his rooms, to what he said after a moment, and waits for nothing that is older.</summary>
     /// <param name="since">The moment, as a timestamp.</param>
     /// <param name="limit">How long to wait.</param>
     /// <returns>From the moment to the last user's answer; null if it did not come in time.</returns>
@@ -51,6 +51,8 @@ internal sealed class Crowd : IAsyncDisposable
             await Task.Delay(10);
         }
     }
+
+    public void ForgetWaits() => _users.ForEach(u => u.LongestWait = TimeSpan.Zero);
 
     /// <summary>Who waits, for what and where.</summary>
     public string Describe(long since) => string.Join("; ", _users.Where(u => !u.IsServed(since)).Select(u => u.Describe()));
@@ -85,6 +87,7 @@ internal sealed class Crowd : IAsyncDisposable
     private sealed class User : IAsyncDisposable
     {
         private readonly ConcurrentDictionary<int, long> _pending = [];
+        private readonly ConcurrentDictionary<string, long> _answered = [];
         private readonly SemaphoreSlim _pipeline = new(PipelineMax);
         private readonly ClusterChatClient _client;
         private readonly string[] _rooms;
@@ -102,7 +105,7 @@ internal sealed class Crowd : IAsyncDisposable
 
         public ClientHistory History { get; }
 
-        public TimeSpan LongestWait { get; private set; }
+        public TimeSpan LongestWait { get; set; }
 
         public async Task JoinAsync()
         {
@@ -111,7 +114,7 @@ internal sealed class Crowd : IAsyncDisposable
             foreach (var room in _rooms) History.Join(room, await _client.JoinAsync(room, limit.Token));
         }
 
-        public async Task TalkAsync(CancellationToken enough)
+        public async Task TalkAsync(TimeSpan pause, CancellationToken enough)
         {
             var underWay = new List<Task>();
             for (var i = 0; !enough.IsCancellationRequested; i++)
@@ -119,13 +122,13 @@ internal sealed class Crowd : IAsyncDisposable
                 await _pipeline.WaitAsync(CancellationToken.None);
                 underWay.RemoveAll(static t => t.IsCompleted);
                 underWay.Add(SayAsync(_rooms[i % _rooms.Length], string.Create(CultureInfo.InvariantCulture, $"{History.User} says {i}")));
-                await Task.Delay(Between, CancellationToken.None);
+                await Task.Delay(pause, CancellationToken.None);
             }
             await Task.WhenAll(underWay);
         }
 
-        /// <summary>Whether it was answered after a moment and waits for nothing that is older.</summary>
-        public bool IsServed(long since) => Volatile.Read(ref _answeredAt) > since && _pending.Values.All(sent => sent > since);
+        /// <summary>Whether each room has answered to what it said after a moment, and it waits for nothing that is older.</summary>
+        public bool IsServed(long since) => _rooms.All(room => _answered.GetValueOrDefault(room) > since) && _pending.Values.All(sent => sent > since);
 
         public string Describe() => string.Create(
             CultureInfo.InvariantCulture,
@@ -143,6 +146,7 @@ internal sealed class Crowd : IAsyncDisposable
                 History.Acknowledge(place, await _client.SayAsync(room, text, CancellationToken.None));
                 var now = TimeProvider.System.GetTimestamp();
                 Volatile.Write(ref _answeredAt, now);
+                _answered[room] = sent;
                 if (TimeProvider.System.GetElapsedTime(sent, now) is var wait && wait > LongestWait) LongestWait = wait;
             }
             catch (Exception cause)

@@ -3,14 +3,6 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
-/// <summary>What faults act on.</summary>
-internal sealed record Arena(NemesisNetwork Network, IReadOnlyList<SampleNode> Nodes, PostgresHost Store)
-{
-    public Task KillAsync(int node) => Nodes[node].KillAsync();
-
-    public Task StartAsync(int node) => Nodes[node].StartAsync();
-}
-
 /// <summary>One fault.</summary>
 /// <param name="Kind">One of <see cref="FaultKinds"/>.</param>
 /// <param name="Touches">Node or store; faults that overlap touch different ones.</param>
@@ -22,18 +14,19 @@ internal sealed record Fault(string Kind, string Touches, string What, TimeSpan 
 internal static class FaultKinds
 {
     public const string KillAll = "kill-all";
-    public const string Rate = "rate";
+    public const string Release = "release";
     public const string DiskFull = "disk-full";
 
-    public static readonly string[] ByDrop = ["links-drop", "links-one-way", "pair-drop", "links-flap", "store-drop", "store-replies-drop", "clients-drop", "isolate", "partition"];
+    public static readonly string[] ByDrop = ["links-drop", "links-one-way", "pair-drop", "links-flap", "store-drop", "store-replies-drop", "clients-drop", "strand", "isolate", "partition"];
     public static readonly string[] ByReset = ["links-reset", "store-reset", "clients-reset"];
-    public static readonly string[] ByChance = ["links-loss", "store-loss", "loss"];
+    public static readonly string[] ByChance = ["links-loss", "links-loss-one-way", "store-loss", "loss"];
+    public static readonly string[] ByRate = ["rate", "rate-one-way"];
 
     /// <summary>Every kind that a plan may contain.</summary>
     public static readonly string[] All =
     [
-        "kill", KillAll, "leave", "pause", .. ByDrop, .. ByReset, .. ByChance, "link-down", Rate, "blackhole-links", "blackhole-store",
-        "store-immediate", "store-fast", "store-pause", "backend-pause", "table-lock", DiskFull,
+        "kill", KillAll, "leave", "pause", .. ByDrop, .. ByReset, .. ByChance, .. ByRate, "link-down", "blackhole-links", "blackhole-store",
+        "store-immediate", "store-fast", "store-pause", "backend-pause", "table-lock", DiskFull, "clock", Release,
     ];
 }
 
@@ -66,7 +59,7 @@ internal sealed class FaultPlan(int seed, int nodes, IReadOnlyList<string> kinds
         return Make(_next.Dequeue(), _random.Next(nodes));
     }
 
-    private Fault Make(string kind, int node)
+    public Fault Make(string kind, int node)
     {
         var name = Name(node);
         var peer = (node + 1 + _random.Next(nodes - 1)) % nodes;
@@ -96,11 +89,19 @@ internal sealed class FaultPlan(int seed, int nodes, IReadOnlyList<string> kinds
                         foreach (var one in order) await arena.StartAsync(one);
                     };
                 });
-            case "leave":
-                return Of(name, $"{name} told to stop", async arena =>
+            case "leave" or FaultKinds.Release:
+                return Of(name, $"{name} told to stop{(kind == "leave" ? "" : ", back in the other release")}", async arena =>
                 {
-                    if (await arena.Nodes[node].StopAsync() is var code && code != 0) throw new InvalidOperationException($"{name} answered SIGTERM with {code?.ToString(CultureInfo.InvariantCulture) ?? "nothing"}.");
+                    await arena.StopAsync(node);
+                    if (kind == FaultKinds.Release) arena.Nodes[node].Release = arena.Nodes[node].Release == arena.Before ? SampleNode.Assembly : arena.Before!;
                     return () => arena.StartAsync(node);
+                });
+            case "clock":
+                var hours = way == Way.In ? 1 : -1;
+                return Of($"clock of {name}", $"{name}: wall clock {hours:+0;-0} h", arena =>
+                {
+                    arena.Clocks.Set(name, TimeSpan.FromHours(hours));
+                    return Task.FromResult<Func<Task>>(() => Task.Run(() => arena.Clocks.Set(name, TimeSpan.Zero)));
                 });
             case "pause":
                 return Of(name, $"{name} stopped (SIGSTOP)", async arena =>
@@ -116,6 +117,7 @@ internal sealed class FaultPlan(int seed, int nodes, IReadOnlyList<string> kinds
             case "links-one-way": return Cut($"links dropped, {way} only", new(Traffic.Links, way));
             case "links-reset": return Cut("links reset", new(Traffic.Links, Reset: true));
             case "links-loss": return Cut($"{percent} % of the links' packets lost", new(Traffic.Links, Share: percent / 100.0));
+            case "links-loss-one-way": return Cut($"{percent} % of the links' packets lost, {way} only", new(Traffic.Links, way, Share: percent / 100.0));
             case "pair-drop": return Cut($"link to {Name(peer)} dropped", new(Traffic.Links, Peers: [peer]));
             case "links-flap": return Of(name, $"{name}: links dropped and back, again and again", arena => FlapAsync(arena, node, pick));
             case "store-drop": return Cut("store dropped", new(Traffic.Store));
@@ -124,13 +126,14 @@ internal sealed class FaultPlan(int seed, int nodes, IReadOnlyList<string> kinds
             case "store-loss": return Cut($"{percent} % of the store's packets lost", new(Traffic.Store, Share: percent / 100.0));
             case "clients-drop": return Cut("clients dropped", new(Traffic.Clients));
             case "clients-reset": return Cut("clients reset", new(Traffic.Clients, Reset: true));
+            case "strand": return Cut("links and store dropped", new(Traffic.Links | Traffic.Store));
             case "isolate": return Cut("all dropped", new(Traffic.All));
             case "loss": return Cut($"{percent} % of all packets lost", new(Traffic.All, Share: percent / 100.0));
             case "partition": return Partition(Of);
             case "link-down": return Of(name, $"{name}: link down", arena => arena.Network.LinkDownAsync(node));
-            case FaultKinds.Rate:
-                var kbit = 32 << _random.Next(5);
-                return Of(name, $"{name}: {kbit} kbit/s", arena => arena.Network.RateAsync(node, kbit));
+            case "rate" or "rate-one-way":
+                var (kbit, slow) = (32 << _random.Next(5), kind == "rate" ? Way.Both : way);
+                return Of(name, $"{name}: {kbit} kbit/s, {slow}", arena => arena.Network.RateAsync(node, kbit, slow));
             case "blackhole-links": return Of(name, $"{name}: no route to the others", arena => arena.Network.BlackholeAsync(node, Traffic.Links));
             case "blackhole-store": return Of(name, $"{name}: no route to the store", arena => arena.Network.BlackholeAsync(node, Traffic.Store));
             case "store-immediate" or "store-fast":

@@ -71,13 +71,14 @@ internal sealed class NemesisNetwork
     /// <summary>The node's cable is out.</summary>
     public Task<Func<Task>> LinkDownAsync(int node) => DoAsync($"ip link set to-{Name(node)} down", $"ip link set to-{Name(node)} up");
 
-    /// <summary>All that the node sends and receives goes through so many kbit/s.</summary>
-    public Task<Func<Task>> RateAsync(int node, int kbit)
+    /// <summary>All that the node sends, or receives, goes through so many kbit/s.</summary>
+    public Task<Func<Task>> RateAsync(int node, int kbit, Way way)
     {
         var limit = string.Create(CultureInfo.InvariantCulture, $"root tbf rate {kbit}kbit burst 8kb latency 400ms");
-        return DoAsync(
-            $"tc qdisc add dev to-{Name(node)} {limit}; ip netns exec {Name(node)} tc qdisc add dev eth0 {limit}",
-            $"tc qdisc del dev to-{Name(node)} root; ip netns exec {Name(node)} tc qdisc del dev eth0 root");
+        return DoAsync(Script("add", limit), Script("del", "root"));
+
+        string Script(string verb, string what) =>
+            (way.HasFlag(Way.In) ? $"tc qdisc {verb} dev to-{Name(node)} {what}\n" : "") + (way.HasFlag(Way.Out) ? $"ip netns exec {Name(node)} tc qdisc {verb} dev eth0 {what}" : "");
     }
 
     /// <summary>The node has no route: its own sends fail.</summary>
@@ -108,7 +109,7 @@ internal sealed class NemesisNetwork
         await NeedAsync("iptables -w -A OUTPUT -p tcp --dport 9 -j DROP; iptables -w -D OUTPUT -p tcp --dport 9 -j DROP", "no packet filter; install iptables", FaultKinds.ByDrop);
         await NeedAsync("iptables -w -A OUTPUT -p tcp --dport 9 -j REJECT --reject-with tcp-reset; iptables -w -F OUTPUT", "the packet filter cannot reset", FaultKinds.ByReset);
         await NeedAsync("iptables -w -A OUTPUT -p tcp --dport 9 -m statistic --mode random --probability 0.5 -j DROP; iptables -w -F OUTPUT", "the packet filter has no chance", FaultKinds.ByChance);
-        await NeedAsync("tc qdisc add dev lo root tbf rate 100kbit burst 8kb latency 400ms; tc qdisc del dev lo root", "no tbf in this kernel", FaultKinds.Rate);
+        await NeedAsync("tc qdisc add dev lo root tbf rate 100kbit burst 8kb latency 400ms; tc qdisc del dev lo root", "no tbf in this kernel", FaultKinds.ByRate);
     }
 
     private async Task NeedAsync(string script, string reason, params IEnumerable<string> kinds)

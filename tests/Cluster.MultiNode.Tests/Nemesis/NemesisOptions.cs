@@ -5,12 +5,13 @@ namespace ActorCluster.MultiNode.Tests.Nemesis;
 /// <summary>What a run of the nemesis was asked for.</summary>
 internal sealed record NemesisOptions
 {
-    public const string Usage = "usage: ./test.sh --nemesis TIME (90s, 20m, 1h; at most 24h) [--nodes 2..9] [--seed S] [--users 2..64] [--only KIND[,KIND]] [--keep] [--json]";
+    public const string Usage = "usage: ./test.sh --nemesis TIME (90s, 20m, 1h; at most 24h) [--nodes 2..30] [--seed S] [--users 2..64] [--pause MS] "
+        + "[--only KIND[,KIND]] [--scenario NAME [--runs R]] [--before SERVER.dll] [--set KEY=VALUE] [--keep] [--json]";
 
     /// <summary>How long faults are injected, 10 s to 24 h; starting, healing and checking come on top.</summary>
     public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>Node processes, 2 to 9.</summary>
+    /// <summary>Node processes, 2 to 30.</summary>
     public int Nodes { get; init; } = 3;
 
     /// <summary>Decides which faults come, in which order and how long they last.</summary>
@@ -21,6 +22,21 @@ internal sealed record NemesisOptions
 
     /// <summary>Kinds of faults to choose from; empty: all that can be injected here.</summary>
     public IReadOnlyList<string> Only { get; init; } = [];
+
+    /// <summary>Between two messages of a user.</summary>
+    public TimeSpan Pause { get; init; } = TimeSpan.FromMilliseconds(60);
+
+    /// <summary>One of <see cref="Scenarios"/> in place of mixed faults; <see cref="Time"/> is how long the store is away in it.</summary>
+    public string? Scenario { get; init; }
+
+    /// <summary>Of the scenario.</summary>
+    public int Runs { get; init; } = 1;
+
+    /// <summary>The sample server of another release: among mixed faults every second node begins with it, in a scenario all do.</summary>
+    public string? Before { get; init; }
+
+    /// <summary>Further arguments of each node.</summary>
+    public IReadOnlyList<string> Settings { get; init; } = [];
 
     /// <summary>Keep logs although all was clean.</summary>
     public bool Keep { get; init; }
@@ -41,10 +57,18 @@ internal sealed record NemesisOptions
             {
                 "--json" => options with { Json = true },
                 "--keep" => options with { Keep = true },
-                "--nodes" => options with { Nodes = Number(2, 9) },
+                "--nodes" => options with { Nodes = Number(2, 30) },
                 "--users" => options with { Users = Number(2, 64) },
                 "--seed" => options with { Seed = Number(0, int.MaxValue) },
                 "--only" => options with { Only = Next().Split(',', StringSplitOptions.RemoveEmptyEntries) },
+                "--pause" => options with { Pause = TimeSpan.FromMilliseconds(Number(1, 5_000)) },
+                "--runs" => options with { Runs = Number(1, 1_000) },
+                "--set" => options with { Settings = [.. options.Settings, $"--{Next()}"] },
+                "--before" => options with { Before = File.Exists(Next()) ? Path.GetFullPath(arguments[i]) : throw new FormatException($"--before: there is no file '{arguments[i]}'.") },
+                "--scenario" => options with
+                {
+                    Scenario = Scenarios.All.ContainsKey(Next()) ? arguments[i] : throw new FormatException($"--scenario is '{arguments[i]}'; give one of {string.Join(", ", Scenarios.All.Keys)}."),
+                },
                 "--inside" => options with { Inside = Next() },
                 var time when time.Length > 1 && char.IsAsciiDigit(time[0]) => options with { Time = TimeOf(time) },
                 var unknown => throw new FormatException($"'{unknown}' is no argument of the nemesis. {Usage}"),

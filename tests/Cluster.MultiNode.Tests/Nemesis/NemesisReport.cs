@@ -50,6 +50,16 @@ internal sealed record NemesisReport
     /// <summary>Effects of a term that came after one of a later term.</summary>
     public long Overlapping { get; init; }
 
+    /// <summary>Messages and hands that the conference has acknowledged.</summary>
+    public int InConference { get; init; }
+
+    /// <summary>Of a scenario: how long users waited in each run, ascending.</summary>
+    public IReadOnlyList<long>? ServedMs { get; init; }
+
+    public long? P50Ms => ServedMs?[ServedMs.Count / 2];
+
+    public long? MaxMs => ServedMs?[^1];
+
     [JsonIgnore]
     public bool IsClean => Lost == 0 && Duplicates == 0 && OutOfOrder == 0 && Violations == 0 && Acknowledged > 0;
 }

@@ -23,6 +23,7 @@ internal sealed class NemesisRun : IAsyncDisposable
     private readonly NemesisNetwork _network;
     private readonly List<string> _findings = [];
     private readonly List<DoneFault> _done = [];
+    private readonly List<long> _served = [];
     private readonly long _started = Stopwatch.GetTimestamp();
     private readonly EffectSink _sink;
     private int _violations;
@@ -56,7 +57,11 @@ internal sealed class NemesisRun : IAsyncDisposable
     {
         var store = await PostgresHost.StartNewAsync(folder);
         var sink = await EffectSink.MakeAsync(folder);
-        var run = new NemesisRun(options, folder, network, new(network, [.. Enumerable.Range(0, options.Nodes).Select(i => NodeAt(i, folder, network[i], sink))], store), sink);
+        var clocks = new WallClocks(folder);
+        await clocks.BuildAsync();
+        List<SampleNode> nodes = [.. Enumerable.Range(0, options.Nodes).Select(i => NodeAt(i, folder, network[i], clocks, [$"--Sample:Beacon={sink.Path}", .. options.Settings]))];
+        foreach (var node in nodes.Where((_, i) => options.Scenario is not null || i % 2 == 0)) node.Release = options.Before ?? node.Release;
+        var run = new NemesisRun(options, folder, network, new(network, nodes, store, clocks, options.Before), sink);
         try
         {
             foreach (var node in run.Arena.Nodes)
@@ -76,7 +81,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         }
     }
 
-    private static SampleNode NodeAt(int index, string folder, NodePlace place, EffectSink sink)
+    private static SampleNode NodeAt(int index, string folder, NodePlace place, WallClocks clocks, string[] more)
     {
         var name = string.Create(CultureInfo.InvariantCulture, $"node{index + 1}");
         var url = place.Clients.GetLeftPart(UriPartial.Authority);
@@ -85,23 +90,41 @@ internal sealed class NemesisRun : IAsyncDisposable
             $"--urls={url}", $"--Cluster:Node:Name={name}", $"--Cluster:Node:Link={place.Link}", $"--Cluster:Node:Clients={url}",
             $"--Cluster:Store:Postgres=Host={NemesisNetwork.StoreAddress};Port={NemesisNetwork.StorePort};Username=chat;Database=postgres",
             $"--Cluster:Data={Directory.CreateDirectory(Path.Combine(folder, name)).FullName}", $"--Cluster:Secret={SampleCluster.Secret}",
-            $"--Sample:Beacon={sink.Path}",
-        ], place.Within);
+            .. more,
+        ], [.. place.Within, .. clocks.Within(name)]);
     }
 
     private async Task<NemesisReport> RunAsync()
     {
-        var crowd = await Crowd.GatherAsync([.. Arena.Nodes.Select(n => n.Clients)], _options.Users);
-        await using (crowd)
+        List<Uri> hosts = [.. Arena.Nodes.Select(n => n.Clients)];
+        await using var crowd = await Crowd.GatherAsync(hosts, _options.Users, _options.Pause);
+        var attendees = new Attendees(hosts);
+        await using (attendees) await (_options.Scenario is { } scenario ? PlayAsync(scenario, crowd) : DisturbAsync(crowd));
+        return await JudgeAsync(crowd, attendees);
+    }
+
+    private async Task PlayAsync(string scenario, Crowd crowd)
+    {
+        var scenarios = new Scenarios(Arena, crowd, _options);
+        for (var run = 0; run < _options.Runs && _violations == 0; run++)
         {
-            await DisturbAsync(crowd);
-            return await JudgeAsync(crowd);
+            var at = (long)Stopwatch.GetElapsedTime(_started).TotalMilliseconds;
+            try
+            {
+                _served.Add((long)(await scenarios.RunAsync(scenario, run)).TotalMilliseconds);
+                _done.Add(new DoneFault(scenario, $"{scenario}: served after {_served[^1]} ms; healed", at, (long)Stopwatch.GetElapsedTime(_started).TotalMilliseconds));
+                await OvercomeAsync(crowd, run);
+            }
+            catch (Exception cause) when (cause is InvalidOperationException or TimeoutException)
+            {
+                Violate($"{scenario}: {cause.Message}");
+            }
         }
     }
 
     private async Task DisturbAsync(Crowd crowd)
     {
-        var kinds = FaultKinds.All.Where(k => !_network.NotInjected.ContainsKey(k)).ToList();
+        var kinds = FaultKinds.All.Where(k => !_network.NotInjected.ContainsKey(k) && (k != FaultKinds.Release || _options.Before is not null)).ToList();
         if (_options.Only.FirstOrDefault(k => !kinds.Contains(k)) is { } unknown) throw new CouldNotRunException($"--only names '{unknown}', which cannot be injected here; there are {string.Join(", ", kinds)}.");
         if (_options.Only.Count > 0) kinds = [.. _options.Only];
         // A short run has short faults, lest it has but a few.
@@ -176,7 +199,7 @@ internal sealed class NemesisRun : IAsyncDisposable
             Violate(string.Create(CultureInfo.InvariantCulture, $"{node.Name} was ready only {took.TotalSeconds:0.0} s after '{what}' healed."));
     }
 
-    private async Task<NemesisReport> JudgeAsync(Crowd crowd)
+    private async Task<NemesisReport> JudgeAsync(Crowd crowd, Attendees attendees)
     {
         if (!await crowd.StopTalkingAsync(RecoveryMax)) Violate($"Commands were not answered at the end: {crowd.Describe(0)}");
         await using (var admin = await Arena.Store.OpenAsync())
@@ -192,6 +215,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         await using var store = await Arena.Store.OpenAsync();
         var result = HistoryChecker.Check(crowd.Histories, crowd.Observed, JournalReader.Read(store));
         foreach (var broken in await StoreAudit.RunAsync(store)) Violate(broken);
+        foreach (var broken in attendees.Judge(store)) Violate(broken);
         if (!result.Clean && result.Lost == 0 && result.Duplicated == 0 && result.OutOfOrder == 0) _violations++; // Its notes say what.
         _findings.AddRange(result.Notes);
         foreach (var error in crowd.Errors.Take(5)) await Console.Error.WriteLineAsync($"nemesis: a command ended unknown: {error}");
@@ -216,6 +240,8 @@ internal sealed class NemesisRun : IAsyncDisposable
             Delivered = result.Delivered,
             LongestWaitMs = (long)crowd.LongestWait.TotalMilliseconds,
             ClientErrors = crowd.Errors.Count,
+            InConference = attendees.Acknowledged,
+            ServedMs = _served.Count > 0 ? [.. _served.Order()] : null,
             Terms = _sink.Order.Terms,
             Effects = _sink.Order.Effects,
             Overlapping = _sink.Order.Overlapping,

@@ -39,7 +39,7 @@ internal sealed class PostgresHost : IAsyncDisposable
         string[] command =
         [
             .. NemesisNetwork.WithinStore, .. Command("postgres"), "-D", Data, "-p", NemesisNetwork.StorePort.ToString(CultureInfo.InvariantCulture),
-            "-c", $"listen_addresses={NemesisNetwork.StoreAddress}", "-c", "unix_socket_directories=", "-c", "max_connections=200", "-c", "shared_buffers=32MB",
+            "-c", $"listen_addresses={NemesisNetwork.StoreAddress}", "-c", "unix_socket_directories=", "-c", "max_connections=700", "-c", "shared_buffers=32MB",
             "-c", "max_wal_size=128MB", "-c", "min_wal_size=32MB",
         ];
         _process = NodeProcess.Start(command[0], command[1..], Path.Combine(Path.GetDirectoryName(_folder)!, "postgres.log"));

@@ -23,6 +23,9 @@ internal sealed class SampleNode(string name, Uri clients, int linkPort, string 
     /// <summary>The built server, beside the tests.</summary>
     public static string Assembly => Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll");
 
+    /// <summary>The server that its next start runs.</summary>
+    public string Release { get; set; } = Assembly;
+
     public string Name => name;
 
     public int LinkPort => linkPort;
@@ -39,7 +42,7 @@ internal sealed class SampleNode(string name, Uri clients, int linkPort, string 
     public async Task StartAsync()
     {
         if (_process is { } old) await old.DisposeAsync();
-        string[] command = [.. within ?? [], "dotnet", Assembly, .. arguments];
+        string[] command = [.. within ?? [], "dotnet", Release, .. arguments];
         _process = NodeProcess.Start(command[0], command[1..], log);
     }
 

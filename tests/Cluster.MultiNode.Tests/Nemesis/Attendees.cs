@@ -1,0 +1,97 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using ActorCluster.ChatRooms;
+using ActorCluster.Client;
+
+namespace ActorCluster.MultiNode.Tests.Nemesis;
+
+/// <summary>People in a conference who write and raise their hands whatever happens. All that they were told must be in the store, at that place and once.</summary>
+internal sealed class Attendees : IAsyncDisposable
+{
+    private const string Name = "all-hands";
+    private const int People = 3;
+    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(400);
+
+    private readonly ConcurrentQueue<(long Seq, string User, string Text)> _told = [];
+    private readonly ConcurrentQueue<string> _findings = [];
+    private readonly CancellationTokenSource _enough = new();
+    private readonly CancellationTokenSource _over = new();
+    private readonly Task _attending;
+    private int _acknowledged;
+
+    public Attendees(IReadOnlyList<Uri> hosts) =>
+        _attending = Task.WhenAll(Enumerable.Range(0, People).Select(i => Task.Run(() => AttendAsync($"attendee{i}", [.. hosts.Skip(i), .. hosts.Take(i)]))));
+
+    public int Acknowledged => _acknowledged;
+
+    /// <summary>Waits for the answers to what is under way.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _enough.CancelAsync();
+        _over.CancelAfter(TimeSpan.FromSeconds(15));
+        await _attending;
+    }
+
+    /// <summary>What is wrong; to be asked once they have gone.</summary>
+    public IEnumerable<string> Judge(DbConnection store)
+    {
+        var rows = new Dictionary<long, (string User, string Text)>();
+        using (var command = store.CreateCommand())
+        {
+            command.CommandText = $"SELECT sequence_number, manifest, message FROM ac_journal WHERE persistence_id = 'conference/{Name}'";
+            using var row = command.ExecuteReader();
+            while (row.Read())
+            {
+                var stored = ChatRoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).Event;
+                rows.Add(row.GetInt64(0), (stored.User, (stored as RoomEvent.Said)?.Text ?? ""));
+            }
+        }
+        if (_acknowledged == 0) _findings.Enqueue("nothing was acknowledged");
+        return _findings
+            .Concat(_told.Where(t => rows.GetValueOrDefault(t.Seq) != (t.User, t.Text)).Select(t => $"{t} was told, and the store has {rows.GetValueOrDefault(t.Seq)} there"))
+            .Concat(rows.Values.Where(r => r.Text.Length > 0).CountBy(r => r.Text).Where(c => c.Value > 1).Select(c => $"'{c.Key}' is stored {c.Value} times"))
+            .Take(5).Select(finding => $"In the conference, {finding}.");
+    }
+
+    private async Task AttendAsync(string user, IReadOnlyList<Uri> hosts)
+    {
+        await using var client = new ClusterClient(new ClusterClientOptions { Hosts = hosts, User = user, SilenceLimit = Crowd.SilenceLimit });
+        var (conference, last, wasOut) = (client.Conference(Name), 0L, true);
+        conference.Ended += _ => wasOut = true;
+        conference.ItemsReceived += batch =>
+        {
+            foreach (var item in batch.Items)
+            {
+                if (item.From <= last || (item.From > last + 1 && !wasOut)) _findings.Enqueue($"{user} was shown {item.From} after {last}");
+                if (item.Kind == RoomItemKind.Message) _told.Enqueue((item.Seq, item.User, item.Text));
+                (last, wasOut) = (item.Seq, false);
+            }
+        };
+        try
+        {
+            await client.ConnectAsync(_over.Token);
+            for (var i = 0; !_enough.IsCancellationRequested; i++, await Task.Delay(Between))
+            {
+                var text = i % 2 == 0 ? $"{user} says {i}" : "";
+                try
+                {
+                    var seq = await (text.Length > 0 ? conference.SayAsync(text, _over.Token) : conference.DoAsync(i % 4 == 1 ? "hand" : "unhand", cancel: _over.Token));
+                    if (seq > 0) _told.Enqueue((seq, user, text));
+                    Interlocked.Increment(ref _acknowledged);
+                }
+                catch (CommandRefusedException away) when (away.Code == ErrorCodes.NotInRoom)
+                {
+                    await conference.JoinAsync(cancel: _over.Token); // Who is away for long is let go.
+                }
+                catch (ClusterClientException unknown) when (unknown is not CommandRefusedException)
+                {
+                    // It may be in the store, or not.
+                }
+            }
+        }
+        catch (Exception cause) when (cause is ClusterClientException or OperationCanceledException)
+        {
+            _findings.Enqueue($"{user} could not go on: {cause.Message}");
+        }
+    }
+}

@@ -1,0 +1,116 @@
+using System.Diagnostics;
+using System.Text.Json;
+using ActorCluster.MultiNode.Tests.Nodes;
+
+namespace ActorCluster.MultiNode.Tests.Nemesis;
+
+/// <summary>One fault that lasts until it is overcome, and how long users wait for that: until each was answered in each of his rooms.</summary>
+internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options)
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+
+    private readonly Random _random = new(options.Seed);
+
+    /// <summary>Each takes the node whose turn it is, and leaves all healed. What must not happen is thrown as <see cref="InvalidOperationException"/>.</summary>
+    public static IReadOnlyDictionary<string, Func<Scenarios, int, Task<TimeSpan>>> All { get; } = new Dictionary<string, Func<Scenarios, int, Task<TimeSpan>>>
+    {
+        ["killed"] = (s, node) => s.DuringAsync("kill", node),
+        ["silent-host"] = (s, node) => s.DuringAsync("isolate", node),
+        ["silent-oldest"] = async (s, _) => await s.DuringAsync("isolate", (await s.ByAgeAsync())[0]),
+        ["frozen-owner"] = (s, node) => s.DuringAsync("pause", node),
+        ["links-cut"] = (s, node) => s.DuringAsync("links-drop", node),
+        ["store-cut"] = (s, node) => s.DuringAsync("store-drop", node),
+        ["stranded"] = (s, node) => s.DuringAsync("strand", node),
+        ["all-killed"] = (s, _) => s.AllKilledAsync(),
+        ["store-away"] = (s, _) => s.StoreAwayAsync(),
+        ["rolling"] = (s, _) => s.RollingAsync(),
+    };
+
+    /// <summary>Waits until each node has rooms that are spoken in, and plays it: to the oldest node in the first run, the second oldest in the next.</summary>
+    public async Task<TimeSpan> RunAsync(string name, int run)
+    {
+        await SpreadAsync();
+        await ServedAsync(Stopwatch.GetTimestamp());
+        return await All[name](this, (await ByAgeAsync())[run % arena.Nodes.Count]);
+    }
+
+    private async Task<TimeSpan> DuringAsync(string kind, int node)
+    {
+        var (others, begun) = (await LivesAsync(except: node), Stopwatch.GetTimestamp());
+        var heal = await new FaultPlan(options.Seed, options.Nodes, [kind], Limit).Make(kind, node).InjectAsync(arena);
+        try
+        {
+            var took = Stopwatch.GetElapsedTime(begun) + await ServedAsync(Stopwatch.GetTimestamp());
+            return await LivesAsync(except: node) == others ? took : throw new InvalidOperationException("A node began anew to which nothing was done.");
+        }
+        finally
+        {
+            await heal();
+        }
+    }
+
+    private async Task<TimeSpan> AllKilledAsync()
+    {
+        await Task.WhenAll(arena.Nodes.Select(n => n.KillAsync()));
+        var begun = Stopwatch.GetTimestamp();
+        foreach (var (place, node) in arena.Nodes.OrderBy(_ => _random.Next()).Index())
+        {
+            arena.Clocks.Set(node.Name, TimeSpan.FromHours(place % 3 - 1));
+            await node.StartAsync();
+        }
+        return await ServedAsync(begun);
+    }
+
+    private async Task<TimeSpan> StoreAwayAsync()
+    {
+        var before = await StandingAsync();
+        await arena.Store.StopAsync(immediate: true);
+        await Task.Delay(options.Time);
+        await arena.Store.StartAsync();
+        var took = await ServedAsync(Stopwatch.GetTimestamp());
+        return await StandingAsync() is var after && after == before ? took : throw new InvalidOperationException($"Lives or shards have changed from {before} to {after}.");
+
+        async Task<string> StandingAsync() => $"{await LivesAsync()} {string.Join(' ', await RoomShardsAsync())}";
+    }
+
+    private async Task<TimeSpan> RollingAsync()
+    {
+        crowd.ForgetWaits();
+        foreach (var index in await ByAgeAsync())
+        {
+            await arena.StopAsync(index);
+            arena.Nodes[index].Release = SampleNode.Assembly;
+            await arena.StartAsync(index);
+            await arena.Nodes[index].ReadyAsync(Limit);
+        }
+        await ServedAsync(Stopwatch.GetTimestamp());
+        return crowd.Errors.TryPeek(out var error) ? throw new InvalidOperationException($"A client saw an error: {error}") : crowd.LongestWait;
+    }
+
+    private async Task<TimeSpan> ServedAsync(long since) =>
+        await crowd.RecoveredAsync(since, Limit) ?? throw new InvalidOperationException($"Not served within {Limit.TotalSeconds} s: {crowd.Describe(since)}");
+
+    private Task<TimeSpan> SpreadAsync() => Await.UntilAsync(
+        "all nodes are one cluster, and have as many rooms", Limit,
+        async () => await RoomShardsAsync() is var shards && shards.Count == arena.Nodes.Count && shards.Max(s => s.Count) - shards.Min(s => s.Count) <= 1, arena.Nodes[0].DescribeAsync);
+
+    private async Task<List<(string Owner, int Count)>> RoomShardsAsync()
+    {
+        await StatusAsync("shards"); // A node counts when it is asked, for whoever asks next.
+        await Task.Delay(TimeSpan.FromSeconds(0.6));
+        return [.. (await StatusAsync("shards")).Where(s => s.GetProperty("type").GetString() == "room").Select(s => (s.GetProperty("owner").GetString()!, s.GetProperty("count").GetInt32()))];
+    }
+
+    private async Task<List<int>> ByAgeAsync() => [.. (await MembersAsync()).Select(m => m.Node)];
+
+    private async Task<string> LivesAsync(int except = -1) => string.Join(' ', (await MembersAsync()).Where(m => m.Node != except));
+
+    private async Task<List<(int Node, long Life)>> MembersAsync()
+    {
+        await using var admin = await arena.Store.OpenAsync();
+        return await new Persistence.StoreSession(admin, null).ReadAsync(
+            row => (arena.Nodes.Index().First(n => n.Item.Name == row.GetString(0)).Index, row.GetInt64(1)), "SELECT name, place FROM ac_life WHERE state = 'In' ORDER BY place");
+    }
+
+    private async Task<List<JsonElement>> StatusAsync(string list) => await arena.Nodes[0].StatusAsync() is { } status ? [.. status.GetProperty(list).EnumerateArray()] : [];
+}
