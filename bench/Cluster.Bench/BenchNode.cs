@@ -55,6 +55,16 @@ internal sealed class BenchNode : IAsyncDisposable
         return new BenchNode(host);
     }
 
+    /// <summary>Returns when all its shards are on other nodes.</summary>
+    public async Task EmptyAsync()
+    {
+        var node = _host.Services.GetRequiredService<IGatewayNode>();
+        await _host.Services.GetRequiredService<IDrains>().DrainAsync(node.Name).ConfigureAwait(false);
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        do await Task.Delay(TimeSpan.FromSeconds(1.5), limit.Token).ConfigureAwait(false); // The coordinator's node reads the order within a second.
+        while (node.Status().Shards is var shards && (shards.IsEmpty || shards.Any(s => s.Owner == node.Name)));
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _host.StopAsync().ConfigureAwait(false);

@@ -18,6 +18,9 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
 {
     public const string Usage = "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] [--runs R=5] [--nodes 3] [--kill K] [--peer] [--postgres] [--input FILE] [--json]";
 
+    /// <summary>The runtime compiles hot code anew for about 15 s; short runs do without that.</summary>
+    public double WarmUpSeconds => Math.Min(15, 2 * Seconds * Seconds);
+
     /// <summary>Reads the command line.</summary>
     /// <exception cref="ArgumentException">One line that says what is wrong.</exception>
     public static BenchOptions Parse(IReadOnlyList<string> arguments)
@@ -33,11 +36,11 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
                 "--postgres" => options with { Postgres = true },
                 "--peer" => options with { Peer = true },
                 "--input" => options with { Input = Value() is var file && File.Exists(file) ? file : throw new ArgumentException($"There is no file '{file}'.") },
-                "--rooms" => options with { Rooms = Number(argument, Value(), 1, 100_000) },
+                "--rooms" => options with { Rooms = Number(argument, Value(), 1, 1_000_000) },
                 "--callers" => options with { Callers = Number(argument, Value(), 1, 10_000) },
                 "--runs" => options with { Runs = Number(argument, Value(), 1, 1_000) },
-                "--nodes" => options with { Nodes = Number(argument, Value(), 2, 9) },
-                "--kill" => options with { Kill = Number(argument, Value(), 0, 9) },
+                "--nodes" => options with { Nodes = Number(argument, Value(), 2, 30) },
+                "--kill" => options with { Kill = Number(argument, Value(), 0, 30) },
                 "--seconds" => options with { Seconds = double.TryParse(Value(), CultureInfo.InvariantCulture, out var s) && s is >= 0.1 and <= 600 ? s : throw new ArgumentException("--seconds takes 0.1 to 600.") },
                 _ when argument.StartsWith("--", StringComparison.Ordinal) || options.Name.Length > 0 => throw new ArgumentException($"'{argument}' is not known."),
                 _ => options with { Name = argument },

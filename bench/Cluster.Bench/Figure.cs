@@ -23,6 +23,15 @@ internal sealed record Figure(string Bench, double Value, string Unit)
 
     public IReadOnlyDictionary<string, JsonNode?> Config { get; init; } = new Dictionary<string, JsonNode?>();
 
+    /// <summary>A rate of ours beside that of a yardstick, from windows that were taken in turns.</summary>
+    public static Figure Beside(string bench, string unit, IReadOnlyList<Window> ours, IReadOnlyList<Window> theirs) => new(bench, Window.Median(ours.Select(w => w.Rate)), unit)
+    {
+        Yardstick = Window.Median(theirs.Select(w => w.Rate)),
+        Ratio = Window.Median(ours.Zip(theirs, (our, their) => our.Rate / their.Rate)),
+        CpuUsPerOp = Window.Median(ours.Select(w => w.CpuUsPerOp)),
+        Steal = ours.Concat(theirs).Average(w => w.Steal),
+    };
+
     public string ToJson()
     {
         var line = new JsonObject { ["bench"] = Bench, ["value"] = Round(Value), ["unit"] = Unit };

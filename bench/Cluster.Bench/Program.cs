@@ -8,6 +8,10 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["persist-sqlite"] = Persist.SqliteAsync,
     ["persist-postgres"] = Persist.PostgresAsync,
     ["persist-shared"] = Persist.SharedAsync,
+    ["chat"] = Chats.SqliteAsync,
+    ["chat-postgres"] = Chats.PostgresAsync,
+    ["ask-remote"] = Asks.RunAsync,
+    ["idle-client"] = IdleClients.RunAsync,
     ["failover"] = Outages.FailoverAsync,
     ["failover-postgres"] = Outages.FailoverPostgresAsync,
     ["failover-frozen"] = Outages.FailoverFrozenAsync,
@@ -19,6 +23,8 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["return"] = People.ReturnAsync,
     ["visit"] = Visits.RunAsync,
     ["placement"] = Placements.RunAsync,
+    ["nodes"] = Scale.NodesAsync,
+    ["rooms"] = Scale.RoomsAsync,
 };
 
 switch (args)
@@ -28,6 +34,12 @@ switch (args)
         return 0;
     case [PeerProcess.Command, var peer, var shared, var users]:
         await PeerProcess.ServeAsync(peer, shared, int.Parse(users, CultureInfo.InvariantCulture));
+        return 0;
+    case [WebNode.Command, var redis, var postgres]:
+        await WebNode.ServeAsync(redis, postgres);
+        return 0;
+    case [PlainPresence.Command]:
+        await PlainPresence.ServeAsync();
         return 0;
     case [PlainNode.Command, var port, var seed]:
         await PlainNode.ServeAsync(int.Parse(port, CultureInfo.InvariantCulture), int.Parse(seed, CultureInfo.InvariantCulture));

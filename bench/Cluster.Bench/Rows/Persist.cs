@@ -61,14 +61,10 @@ internal static class Persist
             p50.Add(ours.Percentile(0.5));
             p99.Add(ours.Percentile(0.99));
         }
-        return new Figure(name, Window.Median(windows.Select(w => w.Rate)), "messages/s")
+        return Figure.Beside(name, "messages/s", windows, yardsticks) with
         {
-            Yardstick = Window.Median(yardsticks.Select(w => w.Rate)),
-            Ratio = Window.Median(windows.Zip(yardsticks, (ours, theirs) => ours.Rate / theirs.Rate)),
             P50Us = Window.Median(p50),
             P99Us = Window.Median(p99),
-            CpuUsPerOp = Window.Median(windows.Select(w => w.CpuUsPerOp)),
-            Steal = windows.Concat(yardsticks).Average(w => w.Steal),
             Config = new Dictionary<string, JsonNode?>
             {
                 ["rooms"] = options.Rooms,

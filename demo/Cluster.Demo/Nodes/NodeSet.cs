@@ -58,6 +58,9 @@ internal sealed class NodeSet : IAsyncDisposable
 
     public NodeAddress this[int index] => _nodes[index].Address;
 
+    /// <summary>Of a node that runs.</summary>
+    public int ProcessOf(int index) => _nodes[index].Process!.Id;
+
     public string StoreFile => Path.Combine(_data, "cluster.db");
 
     /// <summary>The nodes' states in one line, for progress.</summary>

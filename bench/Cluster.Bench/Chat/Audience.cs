@@ -1,0 +1,125 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Net.WebSockets;
+using System.Text;
+
+namespace ActorCluster.Bench.Chat;
+
+/// <summary>Ten rooms of a hundred WebSocket clients, spread over the nodes. A message counts for each client that it reaches.</summary>
+internal sealed class Audience : IDisposable
+{
+    public const int Rooms = 10;
+    public const int Members = 100;
+    private const int TextCharacters = 60;
+
+    private readonly Member[] _members = new Member[Rooms * Members];
+    private readonly Dialect _dialect;
+    private volatile bool _isFlooding;
+    private long _said;
+
+    private Audience(Dialect dialect) => _dialect = dialect;
+
+    private long Delivered => _members.Sum(m => m.Delivered);
+
+    public static async Task<Audience> GatherAsync(Dialect dialect, IReadOnlyList<Uri> nodes)
+    {
+        var audience = new Audience(dialect);
+        await Parallel.ForAsync(0, Rooms * Members, new ParallelOptions { MaxDegreeOfParallelism = Rooms }, async (i, _) =>
+            audience._members[i] = new Member(audience, i, await dialect.ConnectAsync(nodes[i / Rooms % nodes.Count], $"user{i}", RoomOf(i)).ConfigureAwait(false))).ConfigureAwait(false);
+        return audience;
+    }
+
+    /// <summary>As fast as it goes: each speaker says his next message when he is shown his last.</summary>
+    public Task<Turn> FloodAsync(int speakers, double seconds, int[] servers) => MeasureAsync(servers, async () =>
+    {
+        _isFlooding = true;
+        foreach (var member in _members.Take(speakers)) await member.SayAsync().ConfigureAwait(false);
+        await Task.Delay(TimeSpan.FromSeconds(seconds)).ConfigureAwait(false);
+        _isFlooding = false;
+    });
+
+    /// <summary>So many deliveries a second, whether the servers keep up or not.</summary>
+    public Task<Turn> PaceAsync(double deliveries, double seconds, int[] servers) => MeasureAsync(servers, () => Task.Factory.StartNew(() =>
+    {
+        // Timers are too coarse: they would send in bursts.
+        for (var (started, said) = (Stopwatch.GetTimestamp(), 0); Stopwatch.GetElapsedTime(started).TotalSeconds is var passed && passed < seconds; Thread.Sleep(1))
+            for (; said < passed * deliveries / Members; said++) _members[Interlocked.Read(ref _said) % _members.Length].SayAsync().AsTask().Wait();
+    }, TaskCreationOptions.LongRunning));
+
+    public void Dispose()
+    {
+        foreach (var member in _members) member.Socket.Dispose();
+    }
+
+    private static string RoomOf(int member) => $"room{member % Rooms}";
+
+    /// <summary>The window closes when all that was said has reached everybody.</summary>
+    private async Task<Turn> MeasureAsync(int[] servers, Func<Task> talk)
+    {
+        foreach (var member in _members) member.Waits = new Latencies();
+        var (before, own, close) = (Delivered, Environment.CpuUsage.TotalTime, Window.Open(servers));
+        await talk().ConfigureAwait(false);
+        for (var since = Stopwatch.GetTimestamp(); Delivered != Interlocked.Read(ref _said) * Members; await Task.Delay(2).ConfigureAwait(false))
+            if (Stopwatch.GetElapsedTime(since).TotalSeconds > 30) throw new TimeoutException($"{Delivered} of {_said * Members} were delivered at {_dialect.Path}.");
+        var (window, clients, waits) = (close(Delivered - before), Environment.CpuUsage.TotalTime - own, _members.Select(m => m.Waits).ToList());
+        return new Turn(window, clients.TotalMicroseconds / window.Operations, Latencies.Percentile(waits, 0.5), Latencies.Percentile(waits, 0.99));
+    }
+
+    /// <summary>Deliveries in a window, what of the CPU for each was the clients', and the time from saying to delivery.</summary>
+    internal sealed record Turn(Window Window, double ClientUs, double P50Us, double P99Us);
+
+    private sealed class Member
+    {
+        private const int Timed = 16; // Every so many-th delivery.
+
+        private readonly Audience _audience;
+        private readonly int _number;
+        private readonly byte[] _own;
+        private long _id = 1;
+
+        public Member(Audience audience, int number, WebSocket socket)
+        {
+            (_audience, _number, Socket, _own) = (audience, number, socket, Encoding.ASCII.GetBytes($"{number:0000}"));
+            _ = Task.Run(ReadAsync);
+        }
+
+        public WebSocket Socket { get; }
+
+        public long Delivered { get; private set; }
+
+        public Latencies Waits { get; set; } = new();
+
+        /// <summary>A text begins with a sign that nothing else has, its speaker and its time.</summary>
+        public ValueTask SayAsync()
+        {
+            Interlocked.Increment(ref _audience._said);
+            var frame = _audience._dialect.Say(Interlocked.Increment(ref _id), RoomOf(_number), $"~{_number:0000}{Stopwatch.GetTimestamp():x16}".PadRight(TextCharacters, 'x'));
+            return Socket.SendAsync(Encoding.UTF8.GetBytes(frame).AsMemory(), WebSocketMessageType.Text, true, default);
+        }
+
+        private async Task ReadAsync()
+        {
+            for (var (buffer, length) = (new byte[4_096], 0); Socket.State == WebSocketState.Open;)
+            {
+                if (length == buffer.Length) Array.Resize(ref buffer, 2 * length);
+                var part = await Socket.ReceiveAsync(buffer.AsMemory(length), default).ConfigureAwait(false);
+                length += part.Count;
+                if (!part.EndOfMessage) continue;
+                if (Take(buffer.AsSpan(0, length)) && _audience._isFlooding) await SayAsync().ConfigureAwait(false);
+                length = 0;
+            }
+        }
+
+        /// <summary>True if his own was among them.</summary>
+        private bool Take(ReadOnlySpan<byte> frame)
+        {
+            var hasOwn = false;
+            for (int at; (at = frame.IndexOf((byte)'~') + 1) > 0; frame = frame[(at + TextCharacters - 1)..])
+            {
+                hasOwn |= frame[at..].StartsWith(_own);
+                if ((Delivered++ + _number / Rooms) % Timed == 0) Waits.Add(Stopwatch.GetTimestamp() - long.Parse(frame.Slice(at + 4, 16), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
+            }
+            return hasOwn;
+        }
+    }
+}
