@@ -20,7 +20,7 @@ internal static class FormerTool
         ("simulate", "plays seeded faults in virtual time."),
     ];
 
-    public static bool IsMeant(string[] words) => words.Contains(Flag.Name) || (words is [var first, ..] && Verbs.Any(v => v.Name == first));
+    public static bool IsMeant(string[] words) => words.Contains(Flag.Name) || Verbs.Any(v => v.Name == words.FirstOrDefault(w => w != Output.Json.Name));
 
     /// <summary>With this process's input and output; returns its exit code.</summary>
     public static async Task<int> RunAsync(string[] words)

@@ -118,8 +118,12 @@ public sealed class TestNode
         return ThrottleAllAsync();
     }
 
-    /// <summary>Stops it in good order; returns the exit code.</summary>
-    public Task<int> StopAsync() => EndAsync(() => Task.Run(Get<IHostApplicationLifetime>().StopApplication));
+    /// <summary>Stops it in good order, thawed if it is frozen; returns the exit code.</summary>
+    public async Task<int> StopAsync()
+    {
+        if (_plug.IsFrozen) await ThawAsync().ConfigureAwait(false);
+        return await EndAsync(() => Task.Run(Get<IHostApplicationLifetime>().StopApplication)).ConfigureAwait(false);
+    }
 
     /// <summary>Ends it as if its process were killed: its connections close, its locks are free, and it tells no other node.</summary>
     public Task CrashAsync()
@@ -204,7 +208,8 @@ public sealed class TestNode
             akka.WithActors((system, _) =>
             {
                 _system = system;
-                return ThrottleAsync();
+                // Others keep their cuts by port.
+                return _cluster.Nodes.Any(before => before != this && before.Port == Port) ? ThrottleAllAsync() : ThrottleAsync();
             });
             try { akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), Set).WithPresence().WithChatRooms(); }
             catch (ClusterStartException refused)

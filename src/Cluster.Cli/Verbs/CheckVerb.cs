@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorCluster.Diagnosis;
+using ActorCluster.Hosting;
 using ActorCluster.Persistence;
 
 namespace ActorCluster.Cli.Verbs;
@@ -22,7 +23,15 @@ internal static class CheckVerb
             events = await store.Db.CountAsync($"SELECT count(*) FROM {store.Address.Table(JournalSchema.Journal)}").ConfigureAwait(false);
         }
         var (faults, warnings) = (found.FindAll(f => f.IsFault), found.FindAll(f => !f.IsFault));
-        output.Show(new JsonObject { ["clean"] = faults.Count == 0, ["events"] = events, ["violations"] = Listed(faults), ["warnings"] = Listed(warnings) }, people =>
+        var report = new JsonObject
+        {
+            ["store"] = StoreLocation.Describe(store.Address),
+            ["clean"] = faults.Count == 0,
+            ["journalRows"] = events,
+            ["violations"] = Listed(faults),
+            ["warnings"] = Listed(warnings),
+        };
+        output.Show(report, people =>
         {
             people.Table("faults", Listed(faults));
             people.Table("warnings", Listed(warnings));

@@ -12,13 +12,13 @@ internal static class StatusVerb
 
     private static async Task<int> RunAsync(StoreView store, Output output)
     {
-        const string Member = "name, place AS incarnation, CASE state WHEN 'In' THEN 'up' WHEN 'Out' THEN 'down' ELSE 'joining' END AS status, address, url AS clients, roles, zone, why, id";
+        const string Member = "name, place AS inc, CASE state WHEN 'In' THEN 'up' WHEN 'Out' THEN 'down' ELSE 'joining' END AS status, address AS link, url AS clients, roles, zone, why AS \"downReason\", id";
         var members = await store.RowsAsync(Member, "ac_life", "ORDER BY place, name").ConfigureAwait(false);
         foreach (var member in members.Select(m => m!.AsObject()))
         {
             // After the end of all nodes nobody is left to write that down.
             if ((string?)member["status"] != "down" && !await Nodes.LifeSigns.HoldsLockAsync(store.Db, store.Address, (long)member["id"]!).ConfigureAwait(false))
-                (member["status"], member["why"]) = ("gone", "its process has ended, or has lost the store");
+                (member["status"], member["downReason"]) = ("gone", "its process has ended, or has lost the store");
             member.Remove("id");
         }
         var status = new JsonObject

@@ -17,11 +17,14 @@ internal static class SettingsExam
             yield return $"{JournalSetup.Journal}.replay-filter.mode is '{filter}', which takes acknowledged events of a room that comes back to a node for a stranger's. Give off.";
         if (config.GetInt("akka.cluster.min-nr-of-members") is > 1 and var least)
             yield return $"akka.cluster.min-nr-of-members is {least}: with fewer no room opens, and no node can found the cluster. Give 1.";
-        if (config.GetInt("akka.cluster.failure-detector.monitored-by-nr-of-members") is var watched && watched < members - 1)
-            yield return $"akka.cluster.failure-detector.monitored-by-nr-of-members is {watched} with {members} members, so no node sees a whole cut. Give {members} or more.";
+        if (OfWatching(config.GetInt("akka.cluster.failure-detector.monitored-by-nr-of-members"), members) is { } blind) yield return blind;
         if (config.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size", null) is < 1 << 20 and var frame)
             yield return $"akka.remote.dot-netty.tcp.maximum-frame-size is {frame} bytes: larger messages vanish, among them the list of shards. Give 4MiB.";
     }
+
+    /// <summary>Whom a node does not listen to counts as heard, so one that is alone may take itself for the larger side.</summary>
+    public static string? OfWatching(int watched, int members) => watched >= members - 1 ? null
+        : $"akka.cluster.failure-detector.monitored-by-nr-of-members is {watched} with {members} members, so no node sees a whole cut. Give {members} or more.";
 
     public static IEnumerable<string> OfDowning(DowningOptions options, ISplitBrainResolver resolver, IReadOnlyList<Life> members)
     {

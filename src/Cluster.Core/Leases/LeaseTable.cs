@@ -20,6 +20,9 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
             SELECT value->>0, value->>1, CAST(value->>2 AS BIGINT), CAST(value->>3 AS BIGINT) FROM {(store.IsPostgres ? "json_array_elements(CAST(@asked AS json))" : "json_each(@asked)")})
         """;
 
+    /// <summary>The lock's session may end without a word to this process. A lock that is free while its life still writes must prove nothing later.</summary>
+    private readonly string _server = store.IsPostgres ? "(SELECT CASE WHEN pg_try_advisory_xact_lock(@life) THEN 0 ELSE @server END)" : "@server";
+
     private LifeLock? _lock;
 
     /// <summary>Times are milliseconds since 1970. From <c>doubted</c> on, a free lock on <c>server</c> proves that the life has ended. Rows stay, for their tokens.</summary>
@@ -49,20 +52,21 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
         foreach (var life in holders.Values.Distinct()) await FreeIfEndedAsync(life).ConfigureAwait(false);
         // Rows of others are not even locked: their holder's renewal must not wait.
         return await RunAsync(leases, $"""
-            INSERT INTO {_rows} AS held SELECT lease, holder, @life, 1, {_now} + lasts, {_now} + doubt, @server FROM asked
+            INSERT INTO {_rows} AS held SELECT lease, holder, @life, 1, {_now} + lasts, {_now} + doubt, {_server} FROM asked
             WHERE NOT EXISTS (SELECT 1 FROM {_rows} WHERE name = lease AND until > {_now} AND life <> @life) ORDER BY lease
-            ON CONFLICT (name) DO UPDATE SET owner = excluded.owner, life = @life, token = held.token + 1, until = excluded.until, doubted = excluded.doubted, server = @server
+            ON CONFLICT (name) DO UPDATE SET owner = excluded.owner, life = @life, token = held.token + 1, until = excluded.until, doubted = excluded.doubted, server = excluded.server
             WHERE held.until <= {_now} OR (held.life = @life AND held.owner = excluded.owner) RETURNING name, token
             """).ConfigureAwait(false);
     }
 
     /// <summary>Returns the tokens of those that are still this life's.</summary>
     public Task<Dictionary<string, long>> RenewAsync(IReadOnlyCollection<LeaseSettings> leases) => RunAsync(leases, $"""
-        UPDATE {_rows} SET until = {_now} + lasts, doubted = {_now} + doubt, server = @server FROM asked WHERE name = lease AND owner = holder AND life = @life RETURNING name, token
+        UPDATE {_rows} SET until = {_now} + lasts, doubted = {_now} + doubt, server = {_server} FROM asked WHERE name = lease AND owner = holder AND life = @life RETURNING name, token
         """);
 
+    /// <remarks>A statement that was given up on may reach the server after the lease was taken again; without its commit it frees nothing.</remarks>
     public Task ReleaseAsync(IReadOnlyCollection<LeaseSettings> leases) =>
-        RunAsync(leases, $"UPDATE {_rows} SET until = 0, life = 0 FROM asked WHERE name = lease AND owner = holder AND life = @life RETURNING name, token");
+        RunAsync(leases, $"UPDATE {_rows} SET until = 0, life = 0 FROM asked WHERE name = lease AND owner = holder AND life = @life RETURNING name, token", needsCommit: store.IsPostgres);
 
     public ValueTask DisposeAsync()
     {
@@ -77,12 +81,14 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
         await _line.WriteAsync(db => db.RunAsync($"UPDATE {_rows} SET until = 0, life = 0 WHERE life = @life {proof}", ("life", life))).ConfigureAwait(false);
     }
 
-    private async Task<Dictionary<string, long>> RunAsync(IReadOnlyCollection<LeaseSettings> leases, string sql)
+    private async Task<Dictionary<string, long>> RunAsync(IReadOnlyCollection<LeaseSettings> leases, string sql, bool needsCommit = false)
     {
         if (leases.Count == 0) return [];
         var asked = new JsonArray([.. leases.Select(l => new JsonArray(
             l.LeaseName, l.OwnerName, (long)l.TimeoutSettings.HeartbeatTimeout.TotalMilliseconds, store.IsPostgres ? (long)LeaseHold.WithoutLock(l.TimeoutSettings).TotalMilliseconds : 0))]);
-        return (await _line.WriteAsync(db => db.ReadAsync(
-            row => (row.GetString(0), row.GetInt64(1)), $"{_asked} {sql}", ("asked", asked.ToJsonString()), ("life", _life), ("server", _lock!.Server))).ConfigureAwait(false)).ToDictionary();
+        return (await (needsCommit ? _line.TransactAsync(AskAsync) : _line.WriteAsync(AskAsync)).ConfigureAwait(false)).ToDictionary();
+
+        Task<List<(string, long)>> AskAsync(StoreSession db) => db.ReadAsync(
+            row => (row.GetString(0), row.GetInt64(1)), $"{_asked} {sql}", ("asked", asked.ToJsonString()), ("life", _life), ("server", _lock!.Server));
     }
 }

@@ -90,7 +90,9 @@ internal static class StorePreparation
             // A node that is frozen meanwhile holds up the others for a minute at most.
             await db.RunAsync("SET LOCAL lock_timeout = 0; SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 60000").ConfigureAwait(false);
             await db.RunAsync("SELECT pg_advisory_xact_lock(hashtext('actorcluster tables'))").ConfigureAwait(false);
-            await db.RunAsync($"CREATE SCHEMA IF NOT EXISTS \"{store.Schema}\"").ConfigureAwait(false);
+            // Even IF NOT EXISTS takes a right to the whole database.
+            if (await db.CountAsync("SELECT count(*) FROM pg_namespace WHERE nspname = @schema", ("schema", store.Schema)).ConfigureAwait(false) == 0)
+                await db.RunAsync($"CREATE SCHEMA IF NOT EXISTS \"{store.Schema}\"").ConfigureAwait(false);
         }
         foreach (var statement in statements) await db.RunAsync(statement).ConfigureAwait(false);
     }
@@ -130,7 +132,7 @@ internal static class StorePreparation
             IOException when !store.IsPostgres && !IsFull(cause) => $"{PathOf(store)} cannot be made: {cause.Message.TrimEnd('.')}. Name another file in Cluster:Store:Sqlite.",
             PostgresException { SqlState: "28P01" or "28000" } => $"{place} does not let this node in: {((PostgresException)cause).MessageText}. Correct Username and Password in Cluster:Store:Postgres.",
             PostgresException { SqlState: "3D000" } => $"{place}: {((PostgresException)cause).MessageText}. Make it, or name another one in Cluster:Store:Postgres.",
-            PostgresException { SqlState: "42501" } => $"{place}: {((PostgresException)cause).MessageText}. Let the user of Cluster:Store:Postgres make and write tables there: GRANT CREATE, USAGE ON SCHEMA {store.Schema} TO ...",
+            PostgresException { SqlState: "42501" } => $"{place}: {((PostgresException)cause).MessageText}. Let the user of Cluster:Store:Postgres make and write tables there: CREATE SCHEMA IF NOT EXISTS {store.Schema}; GRANT CREATE, USAGE ON SCHEMA {store.Schema} TO ...",
             _ => null,
         };
     }

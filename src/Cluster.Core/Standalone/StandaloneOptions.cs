@@ -34,7 +34,7 @@ internal sealed partial class StandaloneOptions
 
     /// <summary>A text with <c>actorcluster.downing.quorum-size</c> in place of <c>Cluster:Downing:QuorumSize</c>.</summary>
     public static string Spelled(string text) =>
-        Key().Replace(text, key => "actor" + string.Join('.', key.Value.Split(':').Select(JsonNamingPolicy.KebabCaseLower.ConvertName)));
+        Key().Replace(text, key => key.Value == "Cluster:Node:Roles" ? "akka.cluster.roles" : "actor" + string.Join('.', key.Value.Split(':').Select(JsonNamingPolicy.KebabCaseLower.ConvertName)));
 
     private static string TextOf(Akka.Configuration.Hocon.HoconValue value, Type? type)
     {

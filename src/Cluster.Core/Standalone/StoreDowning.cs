@@ -1,10 +1,12 @@
 using System.Diagnostics;
+using ActorCluster.Diagnosis;
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
 using ActorCluster.Nodes;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
+using LogLevel = Microsoft.Extensions.Logging.LogLevel;
 
 namespace ActorCluster.Standalone;
 
@@ -18,6 +20,7 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
     private readonly AkkaLogger _log = new(Context.GetLogger());
     private readonly NodeTimes _times = NodeTimes.Of(options.Downing, options.Store.Postgres.Length > 0);
     private readonly Dictionary<UniqueAddress, long> _strangers = [];
+    private readonly HashSet<string> _told = [];
     private volatile NodeLife? _life;
 
     protected override void PreStart()
@@ -75,8 +78,17 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
                 Stop();
                 return;
             }
-            if (_life is { Joined.IsCompleted: true, Ended.IsCompleted: false } life) DownStrangers(unheard.FindAll(m => !life.Roster.Lives.Any(l => l.Is(m))));
+            if (_life is not { Joined.IsCompleted: true, Ended.IsCompleted: false } life) continue;
+            DownStrangers(unheard.FindAll(m => !life.Roster.Lives.Any(l => l.Is(m))));
+            WarnOfSettings([.. life.Roster.In.UnionBy([life.Self], l => l.Id)]);
         }
+    }
+
+    /// <summary>A plain system has no doctor.</summary>
+    private void WarnOfSettings(List<Life> members)
+    {
+        foreach (var danger in SettingsExam.OfDowning(options.Downing, rules.Resolver, members).Append(SettingsExam.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count)))
+            if (danger is not null && _told.Add(danger)) _log.Found(LogLevel.Warning, danger);
     }
 
     /// <summary>A member that went before it had a row cannot be declared out there, and would keep all others from coming and going.</summary>

@@ -1,4 +1,5 @@
 using ActorCluster.Downing;
+using ActorCluster.Nodes;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
@@ -17,15 +18,25 @@ public sealed class StoreDowningProvider : IDowningProvider
         var config = system.Settings.Config;
         var options = StandaloneOptions.Of(config);
         var rules = DowningRules.Of(options.Downing, config.GetString("actorcluster.resolver-class", "") is { Length: > 0 } own ? Make(own) : null);
-        DownRemovalMargin = config.GetTimeSpan("actorcluster.down-removal-margin", TimeSpan.FromSeconds(3));
+        DownRemovalMargin = config.GetTimeSpan("actorcluster.down-removal-margin", MarginFor(config, options));
         DowningActorProps = Props.Create(() => new StoreDowning(cluster, options, rules));
     }
 
-    /// <summary>Time for a node that has lost both its links and the store to stop its actors: <c>actorcluster.down-removal-margin</c>, 3 s.</summary>
+    /// <summary>Time for a node that has lost both its links and the store to stop its actors: <c>actorcluster.down-removal-margin</c>.</summary>
+    /// <remarks>3 s with Akka's failure detector as it comes, and as much longer as that is more patient.</remarks>
     public TimeSpan DownRemovalMargin { get; }
 
     /// <inheritdoc />
     public Props DowningActorProps { get; }
+
+    /// <summary>Such a node stops once it misses both, and may be out by the store's word long before. Its removal takes a second of that time.</summary>
+    private static TimeSpan MarginFor(Config config, StandaloneOptions options)
+    {
+        var detector = config.GetConfig("akka.cluster.failure-detector");
+        var missesLinks = detector.GetTimeSpan("heartbeat-interval") + detector.GetTimeSpan("acceptable-heartbeat-pause");
+        var missesStore = NodeTimes.Of(options.Downing, options.Store.Postgres.Length > 0).LostAfter;
+        return (missesLinks > missesStore ? missesLinks : missesStore) - TimeSpan.FromSeconds(1);
+    }
 
     private static ISplitBrainResolver Make(string name) => Type.GetType(name)?.GetConstructor([])?.Invoke(null) as ISplitBrainResolver
         ?? throw new ConfigurationException($"actorcluster.resolver-class is '{name}'; give 'Type, Assembly' of an {nameof(ISplitBrainResolver)} whose constructor takes nothing.");

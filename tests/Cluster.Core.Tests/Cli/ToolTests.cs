@@ -39,6 +39,7 @@ public sealed class ToolTests(ITestOutputHelper output)
         foreach (var user in new[] { "eve", "fay", "gus" }) await ann.Rooms.JoinAsync("[red]raku", user);
         Assert.Equal("up", (string?)(await JsonAsync("status", "--store", net.Store))["members"]![0]!["status"]);
         Assert.Equal((0, "clean: 3 events read\n"), await RunAsync("check", "--store", $" SQLite: {net.Store}"));
+        Assert.Equal(3, (int?)(await JsonAsync("check", "--store", net.Store))["journalRows"]);
 
         await ann.CrashAsync();
         using var store = new TestStore(ann.Node.Store);
@@ -47,11 +48,16 @@ public sealed class ToolTests(ITestOutputHelper output)
             UPDATE ac_journal SET persistence_id = persistence_id || char(27) || '[2J'
             """);
 
-        Assert.Equal("gone", (string?)(await JsonAsync("status", "--store", net.Store))["members"]![0]!["status"]);
+        var member = (await JsonAsync("status", "--store", net.Store))["members"]![0]!;
+        Assert.Equal("gone", (string?)member["status"]);
+        Assert.All(["name", "inc", "link", "clients", "downReason"], released => Assert.NotNull(member[released]));
         var (code, said) = await RunAsync("check", "--store", net.Store);
         Assert.Equal(1, code);
         Assert.Matches(@"ac_journal has no unique key.*\n.*room/\[red]raku \[2J has lost events: there are 2 from 1 to 3", said);
     }
+
+    [Fact]
+    public void A_former_verb_behind_a_flag_is_not_taken_for_done() => Assert.True(FormerTool.IsMeant(["--json", "recover"]));
 
     internal static async Task<(int Code, string Said)> RunAsync(params string[] words)
     {

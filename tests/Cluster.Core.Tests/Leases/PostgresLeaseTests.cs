@@ -1,3 +1,5 @@
+using ActorCluster.Hosting;
+using ActorCluster.Leases;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using Akka.Coordination;
@@ -36,6 +38,28 @@ public sealed class PostgresLeaseTests(PostgresServer server) : StoreLeaseTests,
 
         Execute("GRANT SELECT, INSERT, UPDATE ON ac_lease TO guest");
         Assert.True(await ann.Acquire());
+    }
+
+    [Fact]
+    public async Task Rights_to_its_schema_are_enough_to_make_the_table()
+    {
+        Execute("CREATE ROLE tenant LOGIN PASSWORD 'tenant'; CREATE SCHEMA rented; GRANT CREATE, USAGE ON SCHEMA rented TO tenant");
+        Assert.True(await LeaseAt($"{server.ConnectionString};Username=tenant;Password=tenant;Search Path=rented").Acquire());
+    }
+
+    [Fact]
+    public async Task A_lock_that_was_gone_while_its_holder_renewed_proves_no_death()
+    {
+        await using var ann = new LeaseTable(StoreLocation.Of(new StoreOptions { Postgres = server.ConnectionString }));
+        var (held, lease) = (await ann.EnterAsync(), LeaseAt(server.ConnectionString).Settings);
+        Assert.Single(await ann.TakeAsync([lease]));
+
+        held.Dispose();
+        Execute($"SELECT 1 FROM ac_lease, pg_advisory_xact_lock(life) WHERE name = '{LeaseName}'"); // Waits until the server has freed it.
+        Assert.Single(await ann.RenewAsync([lease]));
+        Execute($"UPDATE ac_lease SET doubted = 0 WHERE name = '{LeaseName}'");
+
+        Assert.False(await LeaseOf("bob").Acquire());
     }
 
     [Fact]

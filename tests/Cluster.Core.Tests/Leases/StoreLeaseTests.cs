@@ -56,6 +56,14 @@ public sealed class SqliteLeaseTests : StoreLeaseTests, IDisposable
 
     protected override string StoreSetting => $"store.sqlite = \"{_store.File}\"";
 
+    [Fact]
+    public async Task Who_comes_by_a_symbolic_link_sees_that_the_holder_lives()
+    {
+        Assert.True(await LeaseOf("ann").Acquire());
+        var link = File.CreateSymbolicLink($"{_store.File}.link", _store.File);
+        Assert.False(await LeaseOf("bob", NewSystem($"actorcluster.store.sqlite = \"{link.FullName}\"")).Acquire());
+    }
+
     public void Dispose() => _store.Dispose();
 
     protected override object? Execute(string sql) => _store.Execute(sql);

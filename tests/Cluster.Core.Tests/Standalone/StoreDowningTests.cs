@@ -7,6 +7,8 @@ using Akka.Cluster;
 using Akka.Configuration;
 using Akka.Remote;
 using Akka.Remote.Transport;
+using Akka.TestKit;
+using Akka.TestKit.Xunit2;
 using Npgsql;
 
 namespace ActorCluster.Tests.Standalone;
@@ -52,6 +54,22 @@ public sealed class StoreDowningTests : IAsyncLifetime
         await AloneAsync(ann);
     }
 
+    [Theory]
+    [InlineData(3)]
+    [InlineData(20)]
+    public void Others_wait_for_as_long_as_a_node_takes_to_miss_its_links(int seconds) => Assert.Equal(
+        TimeSpan.FromSeconds(seconds), Make(Sqlite, akka: $"cluster.failure-detector.acceptable-heartbeat-pause = {seconds}s").DowningProvider.DownRemovalMargin);
+
+    [Fact]
+    public async Task A_referee_that_is_no_member_is_told()
+    {
+        var ann = Make($"{Sqlite}, downing {{ strategy = keep-referee, referee = dora }}", akka: "loglevel = WARNING");
+        var log = new TestProbe(ann.System, new XunitAssertions());
+        ann.System.EventStream.Subscribe(log, typeof(Akka.Event.Warning));
+        ann.Join(ann.SelfAddress);
+        await log.FishForMessageAsync(line => $"{line}".Contains("actorcluster.downing.referee is 'dora', which is no member", StringComparison.Ordinal), TestCluster.Patience);
+    }
+
     [Fact]
     public void Faults_name_keys_as_Akka_spells_them()
     {
@@ -82,12 +100,19 @@ public sealed class StoreDowningTests : IAsyncLifetime
 
     private Cluster Start(string settings, Address? seed = null)
     {
+        var node = Make(settings);
+        node.Join(seed ?? node.SelfAddress);
+        return node;
+    }
+
+    private Cluster Make(string settings, string akka = "")
+    {
         var node = Cluster.Get(ActorSystem.Create("plain", $$"""
             akka { loglevel = OFF, stdout-loglevel = OFF, actor.provider = cluster, remote.dot-netty.tcp { hostname = "127.0.0.1", port = 0, applied-adapters = [trttl] } }
             akka.cluster.downing-provider-class = "ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Core"
+            akka { {{akka}} }
             actorcluster { {{settings}} }
             """));
-        node.Join(seed ?? node.SelfAddress);
         _nodes.Add(node);
         return node;
     }
