@@ -242,14 +242,14 @@ internal sealed partial class GatewaySession : IThreadPoolWorkItem
 
     private ValueTask SendAsync(ReadOnlyMemory<byte> frame)
     {
-        var sending = _socket.SendAsync(frame, WebSocketMessageType.Text, endOfMessage: true, _closed.Token);
+        var sending = _socket.SendAsync(frame, WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None); // With a token each send takes the socket's slow way.
         return sending.IsCompleted ? sending : UntilSentAsync(sending); // Usually at once, and then no clock is read.
     }
 
     private async ValueTask UntilSentAsync(ValueTask sending)
     {
         Volatile.Write(ref _sendingSince, Now.Ticks);
-        await sending.ConfigureAwait(false);
+        using (_closed.Token.Register(_socket.Abort)) await sending.ConfigureAwait(false);
         Volatile.Write(ref _sendingSince, long.MaxValue);
     }
 }

@@ -21,6 +21,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     private readonly RoomJournal _journal;
     private readonly TimeProvider _time;
     private readonly CallTable _calls;
+    private readonly CallOutbox _outbox;
     private readonly RoomListeners _listeners = new();
     private readonly PresenceHoldings _holdings = new();
     private readonly PresenceWatches _watches = new();
@@ -32,6 +33,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     {
         (_node, _settings, _journal, _time) = (node, settings, journal, time ?? TimeProvider.System);
         _calls = new CallTable(settings.CallsPerRoomMax, settings.CallsMax);
+        _outbox = new CallOutbox(Tell);
         _clock = _time.CreateTimer(_ => SendAgain(), null, Tick, Tick);
     }
 
@@ -147,12 +149,15 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public async Task<IReadOnlyList<PersonPresence>> PresenceOfAsync(IReadOnlyCollection<string> users)
     {
-        var asked = users.Distinct(StringComparer.Ordinal).GroupBy(PresenceRegion.BucketOf).Select(bucket =>
+        if (users.Count == 1) return await AskAsync(PresenceRegion.BucketOf(users.First()), users).ConfigureAwait(false);
+        var asked = users.Distinct(StringComparer.Ordinal).GroupBy(PresenceRegion.BucketOf, AskAsync);
+        return [.. (await Task.WhenAll(asked).ConfigureAwait(false)).SelectMany(people => people).OrderBy(p => p.User, StringComparer.Ordinal)];
+
+        Task<IReadOnlyList<PersonPresence>> AskAsync(string bucket, IEnumerable<string> some)
         {
             var number = _calls.NextNumber();
-            return Call(new PendingCall<IReadOnlyList<PersonPresence>>(number, bucket.Key, new PresenceQuestion(bucket.Key, number, [.. bucket])) { GiveUpAtMs = GiveUpAtMs() });
-        }).ToList();
-        return [.. (await Task.WhenAll(asked).ConfigureAwait(false)).SelectMany(people => people).OrderBy(p => p.User, StringComparer.Ordinal)];
+            return Call(new PendingCall<IReadOnlyList<PersonPresence>>(number, bucket, new PresenceQuestion(bucket, number, [.. some])) { GiveUpAtMs = GiveUpAtMs() });
+        }
     }
 
     public async Task<bool> SetPresenceAsync(string user, Availability show, string text)
@@ -248,7 +253,15 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     {
         if (_life is { } life && life.For(call) is null) return Task.FromException<T>(new HostException(HostFailure.NotHosted, $"This program does not host {call.Message.GetType().Name}."));
         if (!_calls.TryAdd(call)) return Task.FromException<T>(_calls.IsClosed ? new HostException(HostFailure.Unavailable, "This node is stopping; ask another one.") : new HostException(HostFailure.Busy, $"Too many calls to {call.Target} wait for an answer. Repeat it later."));
-        Send(call, NowMs);
+        if (call.Message is RoomCall first)
+        {
+            call.Sent(NowMs);
+            _outbox.Add(first);
+        }
+        else
+        {
+            Send(call, NowMs);
+        }
         return call.Task;
     }
 

@@ -118,6 +118,9 @@ internal partial class ChatRoomActor : UntypedPersistentActor
             case RoomCall call:
                 Take(call, Sender);
                 break;
+            case RoomCallBundle bundle:
+                foreach (var call in bundle.Calls) OnCommand(call);
+                break;
             case Found found:
                 Change(found);
                 break;

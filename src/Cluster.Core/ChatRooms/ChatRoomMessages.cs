@@ -19,6 +19,15 @@ internal interface IRoomMessage : IWire, IDeadLetterSuppression
 /// <param name="After">As in <see cref="IChatHost.ExecuteAsync"/>.</param>
 internal sealed record RoomCall(string Room, long Number, RoomCommand Command, CommandId Id, long After) : IRoomMessage;
 
+/// <summary>Calls to one room, in their order. A node that does not know it drops it; each is repeated by itself then.</summary>
+internal sealed record RoomCallBundle(IReadOnlyList<RoomCall> Calls) : IRoomMessage
+{
+    /// <summary>Of the longest messages that is half a frame between nodes.</summary>
+    public const int CallsMax = 64;
+
+    public string Room => Calls[0].Room;
+}
+
 /// <summary>Asks whether a user is a member, and what he may know of a conference.</summary>
 internal sealed record RoomQuestion(string Room, long Number, string User, bool WithConference = false) : IRoomMessage;
 

@@ -22,6 +22,8 @@ internal static class ChatRoomWire
         new(typeof(StoredEvent), [Created, Joined, Left, Message, Managed, Edited, Deleted, Reacted, ConferenceWire.Scheduled, ConferenceWire.Waits, ConferenceWire.Did, ConferenceWire.Placed], e => ManifestOf(((StoredEvent)e).Event), e => ToWire((StoredEvent)e).ToByteArray(), ReadEvent),
         WireType.Of<RoomSnapshot, Wire.RoomSnapshot>("room.snapshot.v1", Wire.RoomSnapshot.Parser, ToWire, From),
         WireType.Of<RoomCall, Wire.RoomCall>("room.call.v1", Wire.RoomCall.Parser, ToWire, From),
+        WireType.Of<RoomCallBundle, Wire.RoomCallBundle>(
+            "room.calls.v1", Wire.RoomCallBundle.Parser, b => new Wire.RoomCallBundle { Calls = { b.Calls.Select(ToWire) } }, b => new RoomCallBundle([.. b.Calls.Select(From)])),
         WireType.Of<RoomQuestion, Wire.RoomQuestion>("room.question.v1", Wire.RoomQuestion.Parser, q => new Wire.RoomQuestion { Room = q.Room, Number = q.Number, User = q.User, WithConference = q.WithConference }, q => new RoomQuestion(q.Room, q.Number, q.User, q.WithConference)),
         WireType.Of<RoomListen, Wire.RoomListen>("room.listen.v1", Wire.RoomListen.Parser, l => new Wire.RoomListen { Room = l.Room, Stop = l.Stop, Attending = { l.Attending } }, l => new RoomListen(l.Room, l.Stop) { Attending = l.Attending }),
         WireType.Of<RoomTyping, Wire.RoomTyping>("room.typing.v1", Wire.RoomTyping.Parser, t => new Wire.RoomTyping { Room = t.Room, User = t.User }, t => new RoomTyping(t.Room, t.User)),

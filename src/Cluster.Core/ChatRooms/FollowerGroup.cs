@@ -11,6 +11,8 @@ internal sealed class FollowerGroup(RoomRelay room) : IThreadPoolWorkItem
 
     public bool IsFull => _followers.Length >= Size;
 
+    public bool IsMany => _followers.Length >= Size / 2;
+
     public bool IsEmpty => _followers.Length == 0;
 
     public bool IsSingle => _followers.Length == 1;

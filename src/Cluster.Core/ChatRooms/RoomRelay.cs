@@ -9,6 +9,7 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
 {
     private const int FillItems = 1000;
     private const int RenewTicks = 8;
+    private const int RestMsEach = 8, RestMsMax = 40;
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RetryAfterMax = TimeSpan.FromSeconds(1);
 
@@ -22,6 +23,8 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
     private long _newest;
     private int _ticks;
     private bool _isFilling;
+    private long _untold;
+    private bool _isResting;
 
     public string Name { get; } = name;
 
@@ -130,9 +133,11 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
             var before = _stream.Last;
             _stream.News(items);
             Grown();
-            if (_stream.Last == before) return;
+            _untold += _stream.Last - before;
+            if (_stream.Last == before || _isResting) return;
+            _isResting = true;
         }
-        TellAll();
+        _ = TellAndRestAsync();
     }
 
     void IRoomListener.Typing(string user)
@@ -158,6 +163,19 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
         if (!_stream.IsBehind || _isFilling || _isDead) return;
         _isFilling = true;
         _ = Task.Run(FillAsync);
+    }
+
+    /// <summary>What costs is the frame, hardly what is in it. So where many follow a room that brings several at a time, the next ones gather for a moment.</summary>
+    private async Task TellAndRestAsync()
+    {
+        while (true)
+        {
+            long told;
+            lock (_lock) (told, _untold, _isResting) = (_untold, 0, _untold > 0);
+            if (told == 0) return;
+            TellAll();
+            if (told > 1 && _groupsCopy is [{ IsMany: true }, ..] or [_, _, ..]) await Task.Delay((int)Math.Min(RestMsMax, (told - 1) * RestMsEach)).ConfigureAwait(false);
+        }
     }
 
     private void TellAll()

@@ -26,7 +26,7 @@ internal static class AkkaDefaults
                 retry-gate-closed-for = 500ms
                 # On a new link with TLS, answers may lie unsent until something else arrives: DotNetty hands over the first frame without telling that the read is complete, for which the batching of writes waits.
                 transport-failure-detector {
-                  heartbeat-interval = 200ms
+                  heartbeat-interval = {{(long)(0.4 * options.Downing.Heartbeat.TotalMilliseconds)}}ms
                   # After an outage of the network the kernel may try an old connection again only after half a minute; a new one is there at once.
                   acceptable-heartbeat-pause = {{(long)options.Downing.HeartbeatPause.TotalMilliseconds + 2_000}}ms
                 }
@@ -35,6 +35,9 @@ internal static class AkkaDefaults
                   port = {{link.Port}}
                   enable-ssl = true
                   connection-timeout = 3s
+                  # On few cores more threads only wake each other.
+                  server-socket-worker-pool { pool-size-min = 1, pool-size-factor = 0.25 }
+                  client-socket-worker-pool { pool-size-min = 1, pool-size-factor = 0.25 }
                   # The coordinator of 256 shards of several types sends its whole state in one message.
                   maximum-frame-size = 4MiB
                   send-buffer-size = 4MiB
