@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds everything, checks the formatting, runs every test, and ends with "N passed, N failed". Needs the .NET 10 SDK; installs the rest.
 # ./test.sh --without-media: leaves out the tests with a real media server and browsers, and does not install these.
-# ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--json]: faults on real processes and networks for so long, instead of the tests.
+# ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--scenario NAME] [--json]: faults on real processes and networks for so long, instead of the tests.
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
 cd "$root" || exit 2
@@ -21,12 +21,15 @@ if ! command -v initdb >/dev/null 2>&1 && ! ls /usr/lib/postgresql/*/bin/initdb 
   install PostgreSQL postgresql "the store for several machines is tested on servers of its own"
 fi
 if [ "$(id -u)" = 0 ] && ! command -v iptables >/dev/null 2>&1; then install iptables iptables "the nemesis cuts networks with it"; fi
+command -v cc >/dev/null 2>&1 || command -v tcc >/dev/null 2>&1 || install "a C compiler" tcc "the nemesis gives nodes wrong clocks by a small library"
 
 if [ "${1:-}" = --nemesis ]; then
   shift
   dotnet build tests/Cluster.MultiNode.Tests -c Release -v quiet --nologo >&2 || fail "the build failed."
   exec dotnet tests/Cluster.MultiNode.Tests/bin/Release/net10.0/Cluster.MultiNode.Tests.dll nemesis "$@"
 fi
+
+command -v redis-server >/dev/null 2>&1 || install Redis redis-server "chat is measured beside SignalR over it"
 
 media=yes
 if [ "${1:-}" = --without-media ]; then media=no; shift; fi
@@ -68,7 +71,7 @@ passed=$((passed + ${p:-0})) failed=$((failed + ${f:-1}))
 say "Benchmarks: once, small and without thresholds, so that none is found broken on the day it is wanted"
 bench="dotnet bench/Cluster.Bench/bin/Release/net10.0/Cluster.Bench.dll"
 # What these do is done by others too, or by tests.
-rows=$($bench list | grep -vx -e failover -e failover-frozen -e stop) && [ -n "$rows" ] || fail "the bench does not list its rows."
+rows=$($bench list | grep -vx -e failover -e failover-frozen -e stop -e chat) && [ -n "$rows" ] || fail "the bench does not list its rows."
 smoke() {
   local errors line row
   errors=$(mktemp)
@@ -82,7 +85,8 @@ smoke() {
   rm -f "$errors"
 }
 # Those that start servers mostly wait, so the others run beside them.
-{ smoke $(grep -v '^persist' <<<"$rows") & smoke $(grep '^persist' <<<"$rows"); wait; } | tee "$log"
+beside='^(persist.*|ask-remote|rooms|placement|presence)$'
+{ smoke $(grep -Ev "$beside" <<<"$rows") & smoke $(grep -E "$beside" <<<"$rows"); wait; } | tee "$log"
 runs=$(grep -c '^bench .* runs$' "$log")
 passed=$((passed + runs)) failed=$((failed + $(wc -w <<<"$rows") - runs))
 

@@ -42,7 +42,7 @@ internal static class IdleClients
     private static async Task<double> BytesAsync(Dialect dialect, Uri node, int server, int clients)
     {
         var sockets = new ConcurrentBag<WebSocket>();
-        var first = clients / 5; // They pay for what is made once.
+        var first = Audience.Members; // They pay for what is made once.
         var (before, after) = (await ResidentWithAsync(first).ConfigureAwait(false), await ResidentWithAsync(clients).ConfigureAwait(false));
         foreach (var socket in sockets) socket.Dispose();
         return (after - before) / (double)(clients - first);

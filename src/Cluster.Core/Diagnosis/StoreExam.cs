@@ -49,7 +49,7 @@ internal sealed class StoreExam(StoreSession db, StoreAddress store)
         row => Finding.OfSettings(row.GetString(0) switch
         {
             "recovery" => StorePreparation.InRecovery,
-            "connections" => "PostgreSQL has less than a tenth of its connections left, and a node that starts needs up to 20. Raise max_connections.",
+            "connections" => "PostgreSQL has less than a tenth of its connections left, and rooms that wake need more. Raise max_connections.",
             var off => $"PostgreSQL has {off} = off, so a power cut loses messages that were acknowledged. Set it to on.",
         }),
         """

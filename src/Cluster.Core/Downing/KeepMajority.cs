@@ -7,7 +7,7 @@ internal sealed class KeepMajority(bool minorityStops = false) : ISplitBrainReso
 
     public TimeSpan? Wait(Side side) => (2 * side.VotersHeard - side.Voters) switch
     {
-        > 0 => Side.First,
+        > 0 => side.AsWinner,
         0 when side.HearsOldest => TimeSpan.FromSeconds(1),
         _ when minorityStops => null,
         0 => TimeSpan.FromSeconds(2),

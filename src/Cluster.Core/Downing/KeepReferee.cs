@@ -13,7 +13,7 @@ internal sealed class KeepReferee(string referee, int voters, int witnesses, boo
 
     public TimeSpan? Wait(Side side)
     {
-        if (referee.Length > 0 && side.Members.Any(m => m.Name == referee && m.IsHeard) && side.VotersHeard >= voters) return Side.First;
+        if (referee.Length > 0 && side.Members.Any(m => m.Name == referee && m.IsHeard) && side.VotersHeard >= voters) return side.AsWinner;
         if (referee.Length == 0 && side.WitnessesSeen >= witnesses) return BySize.Wait(side); // Both sides may see them.
         return isStrict ? null : 2 * Side.Last + BySize.Wait(side);
     }

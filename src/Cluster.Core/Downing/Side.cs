@@ -21,6 +21,9 @@ public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen 
 
     /// <summary>The oldest of those who vote is on this side.</summary>
     public bool HearsOldest => Members.FirstOrDefault(m => m.Votes)?.IsHeard == true;
+
+    /// <summary>The wait of a side that should go on, by how many it would put out: a node with several bad links must be out before it can act.</summary>
+    internal TimeSpan AsWinner => TimeSpan.FromSeconds(Voters - VotersHeard <= 1 ? 0 : 2 * VotersHeard >= Voters ? 1 : 2);
 }
 
 /// <summary>A member as one node sees it.</summary>

@@ -5,5 +5,5 @@ internal sealed class StaticQuorum(int size) : ISplitBrainResolver
 {
     public string Name => "static-quorum";
 
-    public TimeSpan? Wait(Side side) => side.VotersHeard >= size ? Side.First : null;
+    public TimeSpan? Wait(Side side) => side.VotersHeard >= size ? side.AsWinner : null;
 }

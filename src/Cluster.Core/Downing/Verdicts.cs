@@ -6,6 +6,9 @@ namespace ActorCluster.Downing;
 /// <summary>Whom a node may try to declare out, and why. The store has the last word.</summary>
 internal static class Verdicts
 {
+    /// <summary>So many of the oldest look at once whether a suspect has ended. All of twenty would queue at the cluster's row for seconds.</summary>
+    private const int FirstToLook = 4;
+
     /// <summary>Links that were cut together come back one after the other: whoever is heard again is waited with for the rest.</summary>
     private static readonly TimeSpan CalmAfter = TimeSpan.FromSeconds(1);
 
@@ -20,6 +23,7 @@ internal static class Verdicts
     {
         var isMember = self.State == LifeState.In;
         var isCutOff = CutFor(roster, self, watch) is { } cut && cut >= times.StableAfter && cut >= times.StableAfter + Wait(roster, self, watch, rules, cut);
+        var suspectedAfter = !isMember ? times.SuspectedAfter : roster.In.Take(FirstToLook).Any(l => l.Id == self.Id) ? TimeSpan.Zero : times.UnheardAfter;
         var verdicts = ImmutableArray.CreateBuilder<(Life, ImmutableArray<OutReason>)>();
         foreach (var life in roster.Lives)
         {
@@ -30,7 +34,7 @@ internal static class Verdicts
             var isDoubtful = isMember && life.State == LifeState.In ? isUnheard : watch.StillFor(life) >= times.DoubtAfter;
             // Whoever only starts may be cut off from a member that lives, and whose session at the store breaks once.
             // Who had the port that this node has now need not be waited for.
-            if (isDoubtful || life.Address == self.Address || (isSuspect(life) && (isMember || watch.StillFor(life) >= times.SuspectedAfter))) reasons.Add(OutReason.Dead);
+            if (isDoubtful || life.Address == self.Address || (isSuspect(life) && watch.StillFor(life) >= suspectedAfter)) reasons.Add(OutReason.Dead);
             if (watch.StillFor(life) >= times.SilentAfter || (life.State == LifeState.Founding && watch.InStateFor(life) >= times.FoundingMax)) reasons.Add(OutReason.Silent);
             if (isUnheard && watch.StillFor(life) >= times.LostAfter) reasons.Add(OutReason.Lost);
             if (isUnheard && isCutOff) reasons.Add(OutReason.CutOff);

@@ -26,7 +26,7 @@ public sealed class ClusterOptions
     /// the first is used, both are accepted.</summary>
     public string Secret { get; set; } = "";
 
-    /// <summary>Who goes on after a cut.</summary>
+    /// <summary>Who goes on after a cut. Until it is out, the other side may show old history and presence.</summary>
     public DowningOptions Downing { get; set; } = new();
 
     /// <summary>Audio and video of conferences on this node.</summary>

@@ -1,6 +1,5 @@
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
-using Microsoft.Data.Sqlite;
 using Npgsql;
 
 namespace ActorCluster.Leases;
@@ -23,12 +22,12 @@ internal sealed class LifeLock : IDisposable
     public static async Task<LifeLock> TakeAsync(StoreAddress store, long life)
     {
         if (store.IsPostgres) return await InSessionAsync(store, life).ConfigureAwait(false);
-        Directory.CreateDirectory(FolderOf(store));
+        Directory.CreateDirectory(SqliteMeetingPlace.FolderOf(store));
         var (taken, file) = (new LifeLock(0), Open(store, life));
         taken._ended.Token.Register(file.Dispose);
         if (!IsFileFree(store, life)) return taken;
         taken.Dispose();
-        throw new IOException($"{FolderOf(store)} is on a file system that keeps no locks. Put the store on a local disk.");
+        throw new IOException($"{SqliteMeetingPlace.FolderOf(store)} is on a file system that keeps no locks. Put the store on a local disk.");
     }
 
     /// <summary>On SQLite: whether a life has ended.</summary>
@@ -47,15 +46,8 @@ internal sealed class LifeLock : IDisposable
 
     public void Dispose() => _ended.Cancel();
 
-    /// <summary>Beside the file itself: who came by a symbolic link would find no lock of the others, and take them for dead.</summary>
-    private static string FolderOf(StoreAddress store)
-    {
-        var file = new FileInfo(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource);
-        return (file.ResolveLinkTarget(returnFinalTarget: true) ?? file).FullName + ".lives";
-    }
-
     private static FileStream Open(StoreAddress store, long life) =>
-        new(Path.Combine(FolderOf(store), $"{life:x16}.leases"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0, FileOptions.DeleteOnClose);
+        new(Path.Combine(SqliteMeetingPlace.FolderOf(store), $"{life:x16}.leases"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0, FileOptions.DeleteOnClose);
 
     /// <remarks>The session sends nothing and is not probed for hours, so no cut ends it: the server would take that for a death.</remarks>
     private static async Task<LifeLock> InSessionAsync(StoreAddress store, long life)

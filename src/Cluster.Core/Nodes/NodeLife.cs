@@ -181,7 +181,7 @@ internal sealed class NodeLife : IAsyncDisposable
         }
         // Sides are a second apart, so a look each second would leave their order to chance.
         waits |= roster.In.Any(l => _judge.Watch.UnheardFor(l) is not null || _judge.Watch.StillFor(l) > 2 * Beat);
-        return IsInDoubt(roster) ? BeatInDoubt : waits ? Beat / 4 : Beat;
+        return IsInDoubt(roster) ? BeatInDoubt * Math.Clamp(roster.In.Count() / 4, 1, 5) : waits ? Beat / 4 : Beat;
     }
 
     private static TimeSpan Now => Stopwatch.GetElapsedTime(0);

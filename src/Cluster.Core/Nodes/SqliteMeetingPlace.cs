@@ -16,8 +16,12 @@ internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(stor
     private FileStream? _lock;
     private long _pulse;
 
-    /// <summary>Where the files of the lives lie.</summary>
-    public static string FolderOf(StoreAddress store) => Path.GetFullPath(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource) + ".lives";
+    /// <summary>Where the files of the lives lie: beside the file itself, or who came by a symbolic link would find no lock of the others, and take them for dead.</summary>
+    public static string FolderOf(StoreAddress store)
+    {
+        var file = new FileInfo(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource);
+        return (file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true)!).FullName + ".lives";
+    }
 
     public static string LockOf(StoreAddress store, long life) => Path.Combine(FolderOf(store), life.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
 

@@ -8,23 +8,23 @@ namespace ActorCluster.Tests.Downing;
 public sealed class CutWalkTests
 {
     [Theory]
-    [InlineData("keep-majority", "n1 n2 | n3 n4 n5", "n3 n4 n5", 5.5)]
+    [InlineData("keep-majority", "n1 n2 | n3 n4 n5", "n3 n4 n5", 6.5)]
     [InlineData("Keep_Majority", "n2 n3 | n1 n4", "n1 n4", 6.5)]
     [InlineData("keep-majority", "n1 | n2 n3 | n4", "n2 n3", 7.5)]
     [InlineData("keep-majority Minority=Stop", "n1 | n2 | n3", "", 10.5)]
     [InlineData("static-quorum QuorumSize=3", "n1 | n2 n3 n4", "n2 n3 n4", 5.5)]
     [InlineData("static-quorum QuorumSize=3", "n1 n2 | n3 n4", "", 10.5)]
-    [InlineData("keep-oldest", "n1 n2 | n3 n4 n5", "n1 n2", 5.5)]
+    [InlineData("keep-oldest", "n1 n2 | n3 n4 n5", "n1 n2", 7.5)]
     [InlineData("keep-oldest", "n1 | n2 n3", "n2 n3", 5.5)]
     [InlineData("keep-oldest", "n1 | n2", "n1", 5.5)]
-    [InlineData("keep-oldest DownIfAlone=false", "n1 | n2 n3", "n1", 5.5)]
+    [InlineData("keep-oldest DownIfAlone=false", "n1 | n2 n3", "n1", 7.5)]
     [InlineData("keep-oldest Strict=true", "n1 | n2 | n3", "", 10.5)]
-    [InlineData("keep-referee Referee=n3", "n1 n2 | n3", "n3", 5.5)]
+    [InlineData("keep-referee Referee=n3", "n1 n2 | n3", "n3", 7.5)]
     [InlineData("keep-referee Referee=n3 RefereeVoters=2", "n1 n2 | n3", "n1 n2", 11.5)]
     [InlineData("keep-referee Referee=n3 RefereeVoters=2 Strict=true", "n1 n2 | n3", "", 10.5)]
     [InlineData("keep-referee WitnessQuorum=2", "n1 n2 | n3", "n3", 8.5)] // The last group sees two witnesses.
     [InlineData("keep-referee WitnessQuorum=3", "n1 n2 | n3", "n1 n2", 11.5)]
-    [InlineData("lease-majority", "n1 | n2 n3 | n4", "n2 n3", 5.5)]
+    [InlineData("lease-majority", "n1 | n2 n3 | n4", "n2 n3", 6.5)]
     [InlineData("down-all", "n1 n2 | n3", "", 10.5)]
     public void Who_lives_after_a_cut_and_how_soon(string settings, string cut, string lives, double seconds)
     {
@@ -44,6 +44,15 @@ public sealed class CutWalkTests
                 Assert.Equal(cut.Store.IsEmpty ? 0 : 4 - cut.Lives.Length, cut.Stops.Length);
             });
         }
+    }
+
+    [Fact]
+    public void A_node_with_two_bad_links_is_out_before_it_can_put_out_their_ends()
+    {
+        foreach (var resolver in DowningRules.Resolvers(Options("any QuorumSize=3 Referee=A")).Where(r => r is not DownAll))
+            Assert.True(resolver.Wait(Missing("E")) < resolver.Wait(Missing("CD")), resolver.Name);
+
+        static Side Missing(string unheard) => new([.. "ABCDE".Select(name => new SideMember($"{name}", !unheard.Contains(name, StringComparison.Ordinal)))]);
     }
 
     [Fact]

@@ -17,6 +17,8 @@ public sealed class VerdictsTests
     [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 2.0, Nobody)]                            // Heard, so it lives.
     [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 7.5, Nobody)]
     [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 8.0, "bob:Silent")]                     // It alone has lost the store.
+    [InlineData("eve", "ann bob carl dora eve", "bob", Nobody, "bob", 0.0, Nobody)]                    // The four oldest look first.
+    [InlineData("eve", "ann bob carl dora eve", "bob", Nobody, "bob", 2.5, "bob:Dead")]
     // One cut cable among three: ann and bob each have the majority, carl hears both.
     [InlineData("ann", "ann bob carl", Nobody, "bob", Nobody, 2.5, "bob:Dead")]
     [InlineData("ann", "ann bob carl", Nobody, "bob", Nobody, 3.0, "bob:Dead,CutOff")]
@@ -59,8 +61,8 @@ public sealed class VerdictsTests
     [Theory]
     // Since when, in seconds, ann has not heard each of the others, and since when one is heard again: whom she may cut off at second 10.
     [InlineData("dora:2 eve:2", Nobody, "dora eve")]
-    [InlineData("dora:2 eve:7", Nobody, "dora eve")]
-    [InlineData("dora:2 eve:7.5", Nobody, Nobody)]      // The far side is cut off as a whole.
+    [InlineData("dora:2 eve:6", Nobody, "dora eve")]
+    [InlineData("dora:2 eve:6.5", Nobody, Nobody)]      // The far side is cut off as a whole.
     [InlineData("dora:2", "eve:9.5", Nobody)]           // Its links come back one after the other.
     [InlineData("dora:2", "eve:9", "dora")]
     public void A_side_is_cut_off_as_a_whole_and_not_while_it_comes_back(string lostAt, string backAt, string cutOff)
@@ -78,6 +80,13 @@ public sealed class VerdictsTests
 
         static double At(string times, Life life, double otherwise) =>
             Names(times).FirstOrDefault(t => t.StartsWith(life.Name, StringComparison.Ordinal)) is { } time ? double.Parse(time.Split(':')[1], System.Globalization.CultureInfo.InvariantCulture) : otherwise;
+    }
+
+    [Fact]
+    public void Who_had_the_port_of_a_node_that_starts_is_looked_at_at_once()
+    {
+        var roster = Rows.Of("ann bob ann:starting");
+        Assert.Equal(roster.Lives[0], Assert.Single(Verdicts.Of(roster, roster.Lives[2], new LifeWatch(), NodeTimes.Default, _ => false, DowningRules.Default)).Life);
     }
 
     private static string[] Names(string list) => list.Split(' ');

@@ -7,6 +7,14 @@ public sealed class JoinStepTests
 {
     private static readonly SharedSettings s_settings = new(ImmutableSortedDictionary<string, string>.Empty.Add("Cluster:Downing:Strategy", "keep-majority"));
 
+    [Fact]
+    public void All_members_are_asked_in_one_step()
+    {
+        var (roster, asked) = (Rows.Of("ann bob carl me:starting"), new HashSet<string>());
+        JoinStep.Next(roster, roster.Find("me"), s_settings, ["mark"], new LifeWatch(), life => !asked.Add(life.Name));
+        Assert.Equal(["ann", "bob", "carl"], asked);
+    }
+
     [Theory]
     [InlineData("me:starting", "found")]
     [InlineData("me:starting bob:starting", "found")]                       // The store lets one of them.
