@@ -14,6 +14,11 @@ command -v dotnet >/dev/null 2>&1 || fail "dotnet is not on the PATH; install th
 install() { # what, package, why
   say "Installing $1: $3"
   if [ "$(id -u)" = 0 ]; then as_root=""; elif command -v sudo >/dev/null 2>&1; then as_root="sudo"; else fail "$1 is missing; install it: apt-get install $2"; fi
+  # These packages would start a server of their own; the tests start theirs.
+  case $2 in haproxy | nginx | redis-server)
+    echo "Its service stays off: systemctl unmask $2"
+    $as_root mkdir -p /etc/systemd/system && $as_root ln -s /dev/null "/etc/systemd/system/$2.service" ;;
+  esac
   $as_root apt-get update -qq && $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$2" >/dev/null || fail "$1 could not be installed; install it: apt-get install $2"
 }
 command -v node >/dev/null 2>&1 || install Node.js nodejs "the browser client is held to the same vectors as the others"
@@ -30,6 +35,9 @@ if [ "${1:-}" = --nemesis ]; then
 fi
 
 command -v redis-server >/dev/null 2>&1 || install Redis redis-server "chat is measured beside SignalR over it"
+for balancer in haproxy nginx; do
+  PATH=$PATH:/usr/sbin command -v $balancer >/dev/null 2>&1 || install $balancer $balancer "its file in deploy/ is run before three nodes"
+done
 
 media=yes
 if [ "${1:-}" = --without-media ]; then media=no; shift; fi
@@ -85,7 +93,7 @@ smoke() {
   rm -f "$errors"
 }
 # Those that start servers mostly wait, so the others run beside them.
-beside='^(persist.*|ask-remote|rooms|placement|presence)$'
+beside='^(persist.*|ask-remote|rooms|restore|placement|presence)$'
 { smoke $(grep -Ev "$beside" <<<"$rows") & smoke $(grep -E "$beside" <<<"$rows"); wait; } | tee "$log"
 runs=$(grep -c '^bench .* runs$' "$log")
 passed=$((passed + runs)) failed=$((failed + $(wc -w <<<"$rows") - runs))

@@ -23,6 +23,7 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["return"] = People.ReturnAsync,
     ["visit"] = Visits.RunAsync,
     ["placement"] = Placements.RunAsync,
+    ["restore"] = Restores.RunAsync,
     ["nodes"] = Scale.NodesAsync,
     ["rooms"] = Scale.RoomsAsync,
 };

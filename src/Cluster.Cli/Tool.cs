@@ -15,7 +15,8 @@ internal static class Tool
         try
         {
             if (FormerTool.IsMeant(words)) return await FormerTool.RunAsync(words).ConfigureAwait(false);
-            var root = new RootCommand("Looks at a cluster, and tells it what to do.") { ExplainVerb.Make(), StatusVerb.Make(), CheckVerb.Make(), Version() };
+            var root = new RootCommand("Looks after a cluster and its store.") { ExplainVerb.Make(), StatusVerb.Make(), CheckVerb.Make(), Version() };
+            foreach (var verb in BackupVerbs.Make()) root.Add(verb);
             foreach (var (name, does) in FormerTool.Verbs) root.Add(new Command(name, $"Former engine: {does}"));
             root.Add(Output.Json);
             root.Add(FormerTool.Flag);

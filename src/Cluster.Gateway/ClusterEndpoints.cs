@@ -50,6 +50,7 @@ public static class ClusterEndpoints
     }
 
     /// <summary>Maps <c>/health/live</c> (200 while the process answers) and <c>/health/ready</c> (200 while clients may be sent here; else 503 with the reason).</summary>
+    /// <remarks>For balancers also <c>/CAMServer/healthcheck</c>: <c>{"status":200}</c> while the node is ready and does not drain. A route of that name of the program's own comes first.</remarks>
     public static void MapClusterHealth(this IEndpointRouteBuilder endpoints)
     {
         var nodeOf = LaterOf<IGatewayNode>(endpoints);
@@ -60,6 +61,10 @@ public static class ClusterEndpoints
             var status = isReady ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable;
             return Results.Json(new HealthReport(status, reason), StatusJson.Default.HealthReport, statusCode: status);
         });
+        endpoints.MapMethods("/CAMServer/healthcheck", [HttpMethods.Get, HttpMethods.Head], () =>
+            (nodeOf().Readiness is (false, var reason) ? reason : nodeOf().IsDraining ? "the node drains" : null) is { } why
+                ? Results.Json(new HealthReport(503, why), StatusJson.Default.HealthReport, statusCode: StatusCodes.Status503ServiceUnavailable)
+                : Results.Text("""{"status":200}""", "application/json")).WithOrder(1);
     }
 
     /// <summary>Maps <c>GET /cluster/status</c>: members, modes, shards, the last decisions, why a join is blocked, why the last life ended.</summary>
@@ -88,7 +93,7 @@ public static class ClusterEndpoints
                 KeepAliveInterval = GatewayLimits.PingEvery,
                 KeepAliveTimeout = GatewayLimits.SilenceAfterPing,
             }).ConfigureAwait(false);
-            await gateway.ServeAsync(socket, context.User, context.Request.Path.Value!.Split('/')[^1]).ConfigureAwait(false);
+            await gateway.ServeAsync(socket, context.User, context.Request.Path.Value!.Split('/')[^1], context.Connection.RemoteIpAddress).ConfigureAwait(false);
         }
         finally
         {

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Net;
 using System.Net.WebSockets;
 using System.Security.Claims;
 using ActorCluster.ChatRooms;
@@ -102,7 +103,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     /// <param name="socket">Open.</param>
     /// <param name="principal">Whose it is.</param>
     /// <param name="path">The last part of its address: addresses of files are relative to it.</param>
-    public async Task ServeAsync(WebSocket socket, ClaimsPrincipal principal, string path)
+    /// <param name="from">The client's address.</param>
+    public async Task ServeAsync(WebSocket socket, ClaimsPrincipal principal, string path, IPAddress? from)
     {
         var user = principal.Identity?.Name;
         if (_isStopped || !_node.Readiness.IsReady)
@@ -115,9 +117,9 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             await SayByeAsync(socket, "NoUser", "The request names no user of 1 to 64 characters; sign in first.").ConfigureAwait(false);
             return;
         }
-        var session = new GatewaySession(this, _host, _rooms, socket, principal, user, path.Length > 0 ? $"{Uri.EscapeDataString(path)}/files/" : "files/", _log);
+        var session = new GatewaySession(this, _host, _rooms, socket, principal, user, path.Length > 0 ? $"{Uri.EscapeDataString(path)}/files/" : "files/", _log) { From = from };
         _sessions[session] = 0;
-        if (_isStopped) await session.GoAwayAsync(GoAway("The node stops."), GoAwayLimit).ConfigureAwait(false); // It did not see this one.
+        if (_isStopped) await SendAwayAsync(session, "The node stops.").ConfigureAwait(false); // It did not see this one.
         await session.RunAsync().ConfigureAwait(false);
     }
 
@@ -139,24 +141,23 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         _clients.TryRemove(KeyValuePair.Create(client, session));
     }
 
-    /// <summary>Where clients may connect, in fail-over order: the configured names first, then by age.</summary>
-    public ImmutableArray<ChatNode> Hosts(bool withSelf)
-    {
-        var order = _node.HostOrder;
-        return
-        [
-            .. _host.Nodes
-                .Where(node => node.Url.Length > 0 && (withSelf || node.Name != NodeName))
-                .OrderBy(node => order.IndexOf(node.Name) is >= 0 and var at ? at : int.MaxValue),
-        ];
-    }
+    /// <summary>Where a client may connect, in fail-over order; those of equal rank by age.</summary>
+    public ImmutableArray<ChatNode> Hosts(GatewaySession session, bool withSelf) =>
+    [
+        .. _host.Nodes.Where(node => node.Url.Length > 0 && (withSelf || node.Name != NodeName)).OrderBy(node => _node.Affinity switch
+        {
+            Affinity.User => HostRanks.For(node.Name, session.User),
+            Affinity.Ip => HostRanks.For(node.Name, $"{session.From?.MapToIPv6()}"),
+            Affinity.None => HostRanks.For(node.Name, session.Client.ToString()),
+            _ => HostRanks.InList(node.Name, _node.HostOrder),
+        }),
+    ];
 
     public async Task StopAsync(string reason)
     {
         _isStopped = true;
         if (Files is not null) await Files.StopAsync().ConfigureAwait(false);
-        var frame = GoAway(reason);
-        await Task.WhenAll(_sessions.Keys.Select(s => s.GoAwayAsync(frame, GoAwayLimit))).ConfigureAwait(false);
+        await Task.WhenAll(_sessions.Keys.Select(s => SendAwayAsync(s, reason))).ConfigureAwait(false);
         _rooms.Dispose();
     }
 
@@ -172,15 +173,15 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private static bool IsSame(Uri page, string url) =>
         Uri.TryCreate(url, UriKind.Absolute, out var known) && page.Port == known.Port && (page.Host == known.Host || (page.IsLoopback && known.IsLoopback));
 
-    private byte[] GoAway(string reason) => ServerFrames.GoAway(reason, Hosts(withSelf: false));
+    private Task SendAwayAsync(GatewaySession session, string reason) => session.GoAwayAsync(ServerFrames.GoAway(reason, Hosts(session, withSelf: false)), GoAwayLimit);
 
     private void Tick()
     {
         var now = Now;
-        var away = _node.IsStranded ? GoAway("This node has lost the store and other nodes.") : null;
+        var isStranded = _node.IsStranded;
         foreach (var (session, _) in _sessions)
         {
-            if (away is not null) _ = session.GoAwayAsync(away, GoAwayLimit);
+            if (isStranded) _ = SendAwayAsync(session, "This node has lost the store and other nodes.");
             try { session.Tick(now); }
             catch (Exception cause) { _log.SessionFailed(cause, session.User); } // On a timer's thread it would end the process, and with it everybody's session.
         }

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Net;
 using System.Net.WebSockets;
 using System.Security.Claims;
 using System.Security.Cryptography;
@@ -39,6 +40,10 @@ internal sealed partial class GatewaySession
     }
 
     public string User { get; }
+
+    public IPAddress? From { get; init; }
+
+    public ClientId Client => _client;
 
     private TimeSpan Now => _gateway.Now;
 
@@ -116,7 +121,7 @@ internal sealed partial class GatewaySession
         else return Refuse("BadToken", reason);
         _gateway.Greeted(_client, this);
         (_tokenAt, _spreadMs) = (Now, _gateway.SpreadMs);
-        Answer(ServerFrames.Welcome(_client.ToString(), _gateway.Tokens.Issue(User, _client, now), resumed: hello.Token is not null, _gateway.NodeName, User, _spreadMs, _gateway.Hosts(withSelf: true)));
+        Answer(ServerFrames.Welcome(_client.ToString(), _gateway.Tokens.Issue(User, _client, now), resumed: hello.Token is not null, _gateway.NodeName, User, _spreadMs, _gateway.Hosts(this, withSelf: true)));
         foreach (var room in hello.Rooms) Resume(room);
         return true;
     }

@@ -15,12 +15,24 @@ public class EndpointTests(SharedNode shared)
     }
 
     [Fact]
+    public async Task Balancers_are_told_to_pass_by_a_node_that_drains_or_stops()
+    {
+        await using var node = await TestNode.StartAsync();
+        using var http = new HttpClient();
+        Assert.Equal("""{"status":200}""", await http.GetStringAsync(new Uri(node.Url, "/CAMServer/healthcheck")));
+        node.Host.IsDraining = true;
+        Assert.Equal((503, "the node drains"), await HealthAsync(http, node.Url, "/CAMServer/healthcheck"));
+        await node.LeaveAsync();
+        Assert.Equal((503, "the node is stopping"), await HealthAsync(http, node.Url, "/CAMServer/healthcheck"));
+    }
+
+    [Fact]
     public async Task The_status_has_the_shape_that_operators_scripts_read()
     {
         using var http = new HttpClient();
         var status = JsonNode.Parse(await http.GetStringAsync(new Uri(shared.Url, "/cluster/status")))!.AsObject();
         Assert.Equal(
-            "node,incarnation,mode,store,storeFault,view,members,shards,singletons,joinBlockedBy,lastDecisions,lastEnd,activeEntities,uncommittedRows,witnesses,brokenLinks,settings,failingTimers,lacksAssentOf,poolDelaySeconds,policyFault",
+            "node,incarnation,mode,store,storeFault,view,members,shards,singletons,joinBlockedBy,lastDecisions,lastEnd,activeEntities,uncommittedRows,witnesses,brokenLinks,settings,failingTimers,lacksAssentOf,poolDelaySeconds,policyFault,findings",
             string.Join(',', status.Select(field => field.Key)));
         Assert.Equal("name,incarnation,status,reachable,link,clients,downReason,sick,emptyBy", string.Join(',', status["members"]![0]!.AsObject().Select(field => field.Key)));
         Assert.Equal("""{"type":"room","owner":"node1","count":256}""", status["shards"]![0]!.ToJsonString());

@@ -82,6 +82,25 @@ public class SeveralNodesTests
         Assert.Equal(["a", "oldest", "youngest"], (await client.NextAsync("goaway"))["hosts"]!.AsArray().Select(h => (string?)h!["name"]));
     }
 
+    [Theory]
+    [InlineData(Hosting.Affinity.User, true, false)]
+    [InlineData(Hosting.Affinity.Ip, true, true)]
+    [InlineData(Hosting.Affinity.None, false, false)]
+    public async Task Affinity_says_who_shares_an_order_and_a_node_that_goes_changes_nothing_else_in_it(Hosting.Affinity affinity, bool ofOneUser, bool ofOneAddress)
+    {
+        var cluster = new MemoryCluster();
+        await using var node = await TestNode.StartAsync(new MemoryHost("own", cluster) { Affinity = affinity });
+        cluster.Nodes = [.. cluster.Nodes, .. Enumerable.Range(1, 15).Select(i => new ChatNode($"n{i}", $"http://{i}"))];
+        await using RawClient ada = await RawClient.GreetAsync(node.Url, "ada"), phone = await RawClient.GreetAsync(node.Url, "ada"), bob = await RawClient.GreetAsync(node.Url, "bob");
+        var order = Names(ada.Welcome!);
+        Assert.Equal((ofOneUser, ofOneAddress), (order.SequenceEqual(Names(phone.Welcome!)), order.SequenceEqual(Names(bob.Welcome!))));
+
+        node.Host.IsStranded = true;
+        Assert.Equal(order.Except(["own"]), Names(await ada.NextAsync("goaway")));
+
+        static List<string> Names(System.Text.Json.Nodes.JsonNode frame) => [.. frame["hosts"]!.AsArray().Select(h => (string)h!["name"]!)];
+    }
+
     private static async Task<ImmutableArray<TestNode>> StartAsync(int nodes, MemoryCluster cluster)
     {
         var started = ImmutableArray.CreateBuilder<TestNode>();

@@ -9,7 +9,7 @@ trap '[ -z "$server" ] || kill "$server" 2>/dev/null; rm -rf "$work"' EXIT
 passed=0 failed=0
 unset CI # The reader's project has no lock file.
 
-for project in Core Gateway Client; do
+for project in Core Gateway Client Testing Cli; do
   dotnet pack "$root/src/Cluster.$project" -c Release --no-build -o "$work/feed" -v quiet --nologo >"$work/pack" 2>&1 || { cat "$work/pack" >&2; echo "packages: Cluster.$project does not pack." >&2; exit 1; }
 done
 version=$(basename "$work"/feed/ActorCluster.Gateway.*.nupkg .nupkg | sed 's/ActorCluster.Gateway.//')
@@ -43,5 +43,14 @@ XML
 
 try FromPackages "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />"
 try FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />"
+# The installed tool, on the store that the server has left, and with the former engine's tool in it.
+if dotnet tool install ActorCluster.Cli --version "$version" --source "$work/feed" --tool-path "$work/tool" >"$work/said" 2>&1 &&
+  export DOTNET_ROOT=${DOTNET_ROOT:-$(dirname "$(readlink -f "$(command -v dotnet)")")} &&
+  "$work/tool/actorcluster" check --store "sqlite:$work/FromPackages/data/cluster.db" >"$work/said" 2>&1 && "$work/tool/actorcluster" version --former >"$work/said" 2>&1; then
+  passed=$((passed + 1))
+else
+  echo "packages: the installed tool failed: $(cat "$work/said")" >&2
+  failed=$((failed + 1))
+fi
 echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]

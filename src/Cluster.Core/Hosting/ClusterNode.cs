@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
+using ActorCluster.Backups;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Controller;
@@ -105,6 +106,9 @@ internal sealed class ClusterNode : INodeView
 
     /// <summary>Null before it runs.</summary>
     public ActorSystem? System => _system;
+
+    /// <summary>Null where it makes none.</summary>
+    public BackupController? Backups { get; set; }
 
     /// <summary>By what it judges a cut, once the actor system runs.</summary>
     public DowningRules Rules { get; private set; } = DowningRules.Default;
@@ -236,7 +240,7 @@ internal sealed class ClusterNode : INodeView
             HasConferences ? await ConferenceRegion.StartAsync(system, _roomSettings, _roomJournal, NewPlacement(), Chat.Notice, MediaOf(services)).ConfigureAwait(false) : null);
         Doctor = new Doctor(
             system, life, Store, [ChatRoomRegion.TypeName, PresenceRegion.TypeName, ConferenceRegion.TypeName],
-            members => SettingsExam.OfAkka(system.Settings.Config, members.Count).Concat(SettingsExam.OfDowning(Options.Downing, Rules.Resolver, members)), log);
+            members => SettingsExam.OfAkka(system.Settings.Config, members.Count).Concat(SettingsExam.OfDowning(Options.Downing, Rules.Resolver, members)).Append(Backups?.Failure).OfType<string>(), log);
         await Doctor.StartAsync(Times.ExaminedEvery).ConfigureAwait(false);
         if (HasChatRooms) Files.KeepTidy();
         if (HasConferences) Keep(system, services, life);

@@ -1,3 +1,4 @@
+using ActorCluster.Backups;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Persistence;
@@ -5,6 +6,8 @@ using ActorCluster.Presence;
 using Akka.Hosting;
 using Akka.Remote.Transport.DotNetty;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Hosting;
 
@@ -29,6 +32,11 @@ public static class ClusterNodeExtensions
         var (unread, ignored) = ClusterOptionsBinder.Bind(options, section);
         if (unread.AddRange(ClusterOptionsValidator.Faults(options)) is { Length: > 0 } faults) throw new ClusterStartException(string.Join('\n', faults));
         var node = ClusterNode.Add(akka, options, ignored, section);
+        if (options.Backup.Folder.Length > 0)
+        {
+            var backups = node.Backups = new BackupController(node.Store, options.Backup, TimeProvider.System);
+            ControllerExtensions.Add(node, BackupController.Name, null, services => backups.NewTerm(services.GetRequiredService<ILogger<BackupController>>()));
+        }
         return akka
             .AddHocon(AkkaDefaults.For(options), HoconAddMode.Append)
             .WithClusterJournal(node.Store)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorCluster.Backups;
 using ActorCluster.Media;
 using ActorCluster.Placement;
 
@@ -12,6 +13,9 @@ public sealed class ClusterOptions
 
     /// <summary>Node names in the clients' fail-over order, separated by commas; empty: by age. Nodes find each other through the store.</summary>
     public string Hosts { get; set; } = "";
+
+    /// <summary>By what the hosts are ordered that a client is told of.</summary>
+    public Affinity Affinity { get; set; } = Affinity.List;
 
     /// <summary>Origins of web pages that may open client connections (<c>https://chat.example.com</c>), separated by commas, beside the node's own and the members' client URLs.</summary>
     public string Origins { get; set; } = "";
@@ -34,6 +38,9 @@ public sealed class ClusterOptions
 
     /// <summary>Which node's media server a conference uses.</summary>
     public PlacementOptions Placement { get; set; } = new();
+
+    /// <summary>Backups by schedule.</summary>
+    public BackupOptions Backup { get; set; } = new();
 
     /// <summary>Bounds.</summary>
     public LimitOptions Limits { get; set; } = new();

@@ -46,7 +46,7 @@ internal static class ClusterOptionsValidator
             yield return $"Cluster:Origins has '{origin}'; give http or https origins, for example https://chat.example.com.";
         if (string.IsNullOrWhiteSpace(options.Data))
             yield return "Cluster:Data is empty; give a folder on a local file system, for example data.";
-        foreach (var fault in Store(options.Store)) yield return fault;
+        foreach (var fault in Store(options.Store).Concat(options.Backup.Faults(TimeProvider.System.GetUtcNow()))) yield return fault;
         if (PlacementRules.PolicyOf(options.Placement.Policy) is null)
             yield return $"Cluster:Placement:Policy is '{options.Placement.Policy}'; give {string.Join(" or ", PlacementRules.Policies.Select(p => p.Name))}. One of your own is a service of the program.";
         if (ZoneLinks.Parse(options.Placement.Links) is null)

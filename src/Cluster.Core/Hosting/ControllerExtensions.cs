@@ -23,14 +23,17 @@ public static class ControllerExtensions
         where T : class, IController
     {
         ArgumentNullException.ThrowIfNull(akka);
-        var node = ClusterNode.Of(akka);
-        name ??= ControllerNames.Of(typeof(T));
+        Add(ClusterNode.Of(akka), name ?? ControllerNames.Of(typeof(T)), configure, ActivatorUtilities.GetServiceOrCreateInstance<T>);
+        return akka;
+    }
+
+    internal static void Add(ClusterNode node, string name, Action<ControllerOptions>? configure, Func<IServiceProvider, IController> make)
+    {
         var options = new ControllerOptions();
         configure?.Invoke(options);
         var (unread, _) = ClusterOptionsBinder.Bind(options, node.Settings.GetSection($"{Section}:{name}"));
         if (unread.AddRange(ControllerNames.Faults(name, options, node.ControllerSetups.Select(s => s.Plan.Name))) is { Length: > 0 } faults) throw new ClusterStartException(string.Join('\n', faults));
-        node.ControllerSetups = node.ControllerSetups.Add(new ControllerSetup(new ControllerPlan(name, options.HostList, options.Mode), ActivatorUtilities.GetServiceOrCreateInstance<T>));
-        return akka;
+        node.ControllerSetups = node.ControllerSetups.Add(new ControllerSetup(new ControllerPlan(name, options.HostList, options.Mode), make));
     }
 
     /// <summary>Whoever misspells a controller's name would wonder why its settings change nothing.</summary>

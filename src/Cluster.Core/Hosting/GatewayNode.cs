@@ -38,6 +38,10 @@ internal sealed class GatewayNode(ClusterNode node, IControllers controllers) : 
         _ => new NodeReadiness(false, node.IsStopping ? "the node is stopping" : "joining: not up yet"),
     };
 
+    public Affinity Affinity => _options.Affinity;
+
+    public bool IsDraining => node.Life is { } life && life.Roster.Find(life.Self.Id)?.EmptyBy is not null;
+
     public bool IsStranded => node.Life?.IsStranded == true;
 
     private ImmutableArray<Finding> Findings => node.Doctor?.Findings ?? [];

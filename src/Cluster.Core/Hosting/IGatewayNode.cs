@@ -33,7 +33,12 @@ internal interface IGatewayNode
     NodeReadiness Readiness { get; }
 
     /// <summary>It has lost the store and a member: its clients may be served by others, and never here.</summary>
-    bool IsStranded => false;
+    bool IsStranded { get; }
+
+    /// <summary>An operator wants it empty.</summary>
+    bool IsDraining { get; }
+
+    Affinity Affinity { get; }
 
     /// <summary>What <c>/cluster/status</c> shows.</summary>
     ClusterStatus Status();

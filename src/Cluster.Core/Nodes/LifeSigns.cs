@@ -12,9 +12,17 @@ internal static class LifeSigns
             const string Held = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 1 AND (CAST(classid AS bigint) << 32 | CAST(objid AS bigint)) = @life";
             return await db.CountAsync(Held, ("life", life)).ConfigureAwait(false) > 0;
         }
+        return IsHeld(SqliteMeetingPlace.LockOf(store, life));
+    }
+
+    /// <summary>On SQLite; the database itself may be damaged or gone.</summary>
+    public static bool AnyRunsOnFile(StoreAddress store) => SqliteMeetingPlace.FolderOf(store) is var folder && Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*.lock").Any(IsHeld);
+
+    private static bool IsHeld(string file)
+    {
         try
         {
-            await File.OpenRead(SqliteMeetingPlace.LockOf(store, life)).DisposeAsync().ConfigureAwait(false);
+            File.OpenRead(file).Dispose();
             return false;
         }
         catch (IOException cause)

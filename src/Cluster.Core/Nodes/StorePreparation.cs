@@ -16,6 +16,8 @@ internal static class StorePreparation
 {
     public const string InRecovery = "The database takes no writes: it is a standby, or in recovery. Promote it, or name the primary too (Host=db1,db2).";
 
+    public const string TablesLock = "hashtext('actorcluster tables')";
+
     private const int Busy = 5;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
@@ -39,6 +41,20 @@ internal static class StorePreparation
         await transaction.CommitAsync().ConfigureAwait(false);
         return null;
     }, waits, cancel);
+
+    /// <summary>All tables of a node.</summary>
+    public static IReadOnlyList<string> Statements(StoreAddress store) =>
+    [
+        .. NodeSchema.Statements(store), .. JournalSchema.Statements(store), .. RoomSchema.Statements(store), .. FileStore.Statements(store), .. PresenceStore.Statements(store),
+        .. PlacementSchema.Statements(store), .. FindingTable.Statements(store), .. KnownStore.Statements(store), .. TakeOver.Statements(store),
+    ];
+
+    public static async Task MakeSchemaAsync(StoreSession db, StoreAddress store)
+    {
+        // Even IF NOT EXISTS takes a right to the whole database.
+        if (await db.CountAsync("SELECT count(*) FROM pg_namespace WHERE nspname = @schema", ("schema", store.Schema)).ConfigureAwait(false) == 0)
+            await db.RunAsync($"CREATE SCHEMA IF NOT EXISTS \"{store.Schema}\"").ConfigureAwait(false);
+    }
 
     private static async Task RepeatAsync(StoreAddress store, Func<Task<string?>> prepare, Action<string> waits, CancellationToken cancel)
     {
@@ -67,11 +83,7 @@ internal static class StorePreparation
         await using var connection = await OpenAsync(store).ConfigureAwait(false);
         await using var transaction = await connection.BeginTransactionAsync().ConfigureAwait(false);
         var db = new StoreSession(connection, transaction);
-        await MakeAsync(db, store,
-        [
-            .. NodeSchema.Statements(store), .. JournalSchema.Statements(store), .. RoomSchema.Statements(store), .. FileStore.Statements(store), .. PresenceStore.Statements(store),
-            .. PlacementSchema.Statements(store), .. FindingTable.Statements(store), .. KnownStore.Statements(store), .. TakeOver.Statements(store),
-        ]).ConfigureAwait(false);
+        await MakeAsync(db, store, Statements(store)).ConfigureAwait(false);
         if (await db.CountAsync($"SELECT schema_version FROM {store.Table("ac_cluster")}").ConfigureAwait(false) is var version and > NodeSchema.Version)
             throw new ClusterStartException($"{StoreLocation.Describe(store)} has schema version {version}; this build knows up to {NodeSchema.Version}. Start the newer release that wrote it, or name another store.");
         var id = (await db.ReadAsync(row => row.GetString(0), $"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false))[0];
@@ -89,10 +101,8 @@ internal static class StorePreparation
         {
             // A node that is frozen meanwhile holds up the others for a minute at most.
             await db.RunAsync("SET LOCAL lock_timeout = 0; SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 60000").ConfigureAwait(false);
-            await db.RunAsync("SELECT pg_advisory_xact_lock(hashtext('actorcluster tables'))").ConfigureAwait(false);
-            // Even IF NOT EXISTS takes a right to the whole database.
-            if (await db.CountAsync("SELECT count(*) FROM pg_namespace WHERE nspname = @schema", ("schema", store.Schema)).ConfigureAwait(false) == 0)
-                await db.RunAsync($"CREATE SCHEMA IF NOT EXISTS \"{store.Schema}\"").ConfigureAwait(false);
+            await db.RunAsync($"SELECT pg_advisory_xact_lock({TablesLock})").ConfigureAwait(false);
+            await MakeSchemaAsync(db, store).ConfigureAwait(false);
         }
         foreach (var statement in statements) await db.RunAsync(statement).ConfigureAwait(false);
     }

@@ -36,13 +36,26 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
     /// <summary>Where a request comes from, to tell people apart: behind the proxy by what it says. A network of IPv6 counts as one address, since one machine has all of it.</summary>
     public string SourceOf(HttpContext context)
     {
+        var from = BrowserOf(context);
+        if (from is null) return "";
+        if (from.IsIPv4MappedToIPv6) from = from.MapToIPv4();
+        return from.AddressFamily == AddressFamily.InterNetworkV6 ? Convert.ToHexString(from.GetAddressBytes().AsSpan(0, 8)) : from.ToString();
+    }
+
+    /// <summary>Lets the gateway see the browser's address. It comes after sign-in, which must see the proxy's.</summary>
+    public Task ShowBrowser(HttpContext context, RequestDelegate next)
+    {
+        context.Connection.RemoteIpAddress = BrowserOf(context);
+        return next(context);
+    }
+
+    private IPAddress? BrowserOf(HttpContext context)
+    {
         var from = context.Connection.RemoteIpAddress;
         // Each proxy adds at the right whom it was asked by. What stands left of the first that is not ours, anybody may have written.
         var said = context.Request.Headers["X-Forwarded-For"].ToString().Split(',', StringSplitOptions.TrimEntries);
         for (var i = said.Length - 1; i >= 0 && proxy.IsAt(from) && IPEndPoint.TryParse(said[i], out var behind); i--) from = behind.Address; // Some add the port.
-        if (from is null) return "";
-        if (from.IsIPv4MappedToIPv6) from = from.MapToIPv4();
-        return from.AddressFamily == AddressFamily.InterNetworkV6 ? Convert.ToHexString(from.GetAddressBytes().AsSpan(0, 8)) : from.ToString();
+        return from;
     }
 
     private bool IsAdmin(IHeaderDictionary headers) =>

@@ -46,6 +46,7 @@ internal static class SignInSetup
         app.UseCookiePolicy(new CookiePolicyOptions { OnAppendCookie = cookie => Fit(cookie.Context, cookie.CookieOptions), OnDeleteCookie = cookie => Fit(cookie.Context, cookie.CookieOptions) });
         app.UseAuthentication();
         app.Use(proxy.Identify);
+        app.UseWhen(context => context.Request.Path == "/ws", gateway => gateway.Use(proxy.ShowBrowser));
         if (app.Services.GetRequiredService<SignInOptions>().Accounts) FirstAdmin.AnnounceAfterStart(app);
 
         // All cookies are made Secure. Of those, Safari keeps none for http://localhost, where nobody listens in.

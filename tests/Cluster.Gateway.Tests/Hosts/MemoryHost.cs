@@ -29,6 +29,12 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public ImmutableArray<ChatNode> Nodes => cluster.Nodes;
 
+    public bool IsStranded { get; set; }
+
+    public bool IsDraining { get; set; }
+
+    public Affinity Affinity { get; set; }
+
     public ImmutableArray<string> HostOrder { get; set; } = [];
 
     public ImmutableArray<string> Origins { get; set; } = [];

@@ -1,0 +1,73 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using ActorCluster.Backups;
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Cli.Verbs;
+
+/// <summary>Makes, verifies and restores backups.</summary>
+internal static class BackupVerbs
+{
+    private static readonly Argument<string> Shelf = new("FOLDER") { Description = "Gets a folder for each backup, called by its time." };
+    private static readonly Argument<string> One = new("BACKUP") { Description = "The folder of one backup." };
+    private static readonly Option<int?> Keep = new("--keep") { Description = "Afterwards delete all but so many backups of this store." };
+
+    public static IEnumerable<Command> Make() =>
+    [
+        With(new("backup", "Copies the store as it is at one moment, while nodes run.") { Shelf, StoreOption.Store, Keep }, BackUpAsync),
+        With(new("verify", "Reads a whole backup; exits with 1 if it is not sound.") { One }, VerifyAsync),
+        With(new("restore", "Makes a new store of a backup; of SQLite also one on PostgreSQL.") { One, StoreOption.Store }, RestoreAsync),
+    ];
+
+    private static async Task<int> BackUpAsync(ParseResult given)
+    {
+        if (given.GetValue(Keep) is < 1) throw new RefusalException($"--keep is {given.GetValue(Keep)}; give 1 or more.");
+        var shelf = new BackupShelf(given.GetRequiredValue(Shelf));
+        var made = await Backup.MakeAsync(StoreOption.AddressOf(given), shelf, DateTimeOffset.UtcNow, default).ConfigureAwait(false);
+        if (given.GetValue(Keep) is { } count) shelf.Keep(count, made);
+        return Told(given, "made", made, []);
+    }
+
+    private static async Task<int> VerifyAsync(ParseResult given)
+    {
+        try
+        {
+            var backup = Backup.At(given.GetRequiredValue(One));
+            await backup.VerifyAsync(default).ConfigureAwait(false);
+            return Told(given, "sound", backup, []);
+        }
+        catch (BackupException fault)
+        {
+            Output.Of(given).Show(new JsonObject { ["sound"] = false, ["reason"] = fault.Message }, people => people.Line(fault.Message));
+            return 1;
+        }
+    }
+
+    private static async Task<int> RestoreAsync(ParseResult given)
+    {
+        var backup = Backup.At(given.GetRequiredValue(One));
+        return Told(given, "restored", backup, await Restore.RunAsync(backup, StoreOption.AddressOf(given), DateTimeOffset.UtcNow, default).ConfigureAwait(false));
+    }
+
+    private static int Told(ParseResult given, string what, Backup backup, IReadOnlyList<string> leftOut)
+    {
+        var (events, at) = (backup.Manifest.Rows.GetValueOrDefault(JournalSchema.Journal), backup.Manifest.MadeAt);
+        Output.Of(given).Show(new JsonObject { [what] = true, ["backup"] = backup.Folder, ["madeAt"] = at, ["journalRows"] = events, ["leftOut"] = Output.List(leftOut) }, people =>
+        {
+            people.Line($"{what}: {backup.Folder}, with {events:N0} events up to {at:u}");
+            if (leftOut.Count > 0) people.Line($"left out, since they are not this engine's: {string.Join(", ", leftOut)}");
+        });
+        return 0;
+    }
+
+    private static Command With(Command verb, Func<ParseResult, Task<int>> run)
+    {
+        verb.SetAction(async (given, _) =>
+        {
+            try { return await run(given).ConfigureAwait(false); }
+            catch (Exception cause) when (cause is BackupException || StoreAwayException.IsCause(cause)) { throw new RefusalException($"{verb.Name}: {cause.Message}"); }
+        });
+        return verb;
+    }
+}

@@ -1,0 +1,72 @@
+using ActorCluster.Hosting;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Backups;
+
+/// <summary>A folder with a copy of the store as it was at one moment, and its <see cref="Backups.Manifest"/>.</summary>
+internal sealed record Backup(string Folder, Manifest Manifest)
+{
+    public bool IsPostgres => Manifest.Schema.Length > 0;
+
+    public string Copy => Manifest.CopyIn(Folder, Manifest.Schema);
+
+    /// <inheritdoc cref="Manifest.In" />
+    public static Backup At(string folder) => new(folder, Manifest.In(folder));
+
+    /// <summary>Makes one while nodes run. It gets its name once it is whole, verified and on the disk.</summary>
+    /// <exception cref="BackupException">Nothing of it is left.</exception>
+    public static async Task<Backup> MakeAsync(StoreAddress store, BackupShelf shelf, DateTimeOffset now, CancellationToken cancel)
+    {
+        using var source = new WholeStore(store);
+        if (!(await source.TablesAsync().ConfigureAwait(false)).Contains("ac_store"))
+            throw new BackupException($"No node of this engine has used {StoreLocation.Describe(store)}. Name the store of the cluster.");
+        var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
+        var begun = shelf.Begin(now);
+        try
+        {
+            var copy = Manifest.CopyIn(begun, store.Schema);
+            var rows = await (store.IsPostgres ? DumpAsync(source, copy, cancel) : VacuumAsync(source, copy)).ConfigureAwait(false);
+            var backup = new Backup(begun, new Manifest(Manifest.Newest, id, store.Schema, now, Manifest.HashOf(copy), rows));
+            await backup.VerifyAsync(cancel).ConfigureAwait(false);
+            backup.Manifest.Write(begun);
+            return backup with { Folder = BackupShelf.Finish(begun) };
+        }
+        catch
+        {
+            Directory.Delete(begun, recursive: true);
+            throw;
+        }
+    }
+
+    /// <summary>Compares the hash, and has the database read all of it.</summary>
+    /// <exception cref="BackupException">What is wrong.</exception>
+    public async Task VerifyAsync(CancellationToken cancel)
+    {
+        if (!File.Exists(Copy)) throw new BackupException($"{Copy} is missing. Take another backup.");
+        if (!Manifest.HashOf(Copy).Equals(Manifest.Sha256, StringComparison.OrdinalIgnoreCase)) throw new BackupException($"{Copy} has changed since it was made. Take another backup.");
+        if (IsPostgres)
+        {
+            await PostgresTools.RunAsync("pg_restore", null, ["--file=-", Copy], cancel).ConfigureAwait(false);
+            return;
+        }
+        using var copy = WholeStore.OfFile(Copy);
+        if (await copy.TextAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is not "ok" and var damage) throw new BackupException($"{Copy} is damaged: {damage}");
+        await copy.ExpectAsync(Manifest.Rows).ConfigureAwait(false);
+    }
+
+    private static async Task<SortedDictionary<string, long>> VacuumAsync(WholeStore source, string file)
+    {
+        await source.Db.RunAsync("VACUUM INTO @file", ("file", file)).ConfigureAwait(false);
+        using var copy = WholeStore.OfFile(file);
+        return await copy.RowsAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>The rows are counted in the moment that is dumped.</summary>
+    private static async Task<SortedDictionary<string, long>> DumpAsync(WholeStore source, string file, CancellationToken cancel)
+    {
+        await source.Db.RunAsync("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0").ConfigureAwait(false);
+        var moment = await source.TextAsync("SELECT pg_export_snapshot()").ConfigureAwait(false);
+        await PostgresTools.RunAsync("pg_dump", source, ["--format=custom", $"--schema={source.Address.Schema}", $"--snapshot={moment}", $"--file={file}"], cancel).ConfigureAwait(false);
+        return await source.RowsAsync().ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,50 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace ActorCluster.Backups;
+
+/// <summary>What lies beside the copy in a backup's folder.</summary>
+/// <param name="Format">Grows with each change that an older release could not read.</param>
+/// <param name="Store">Id of the store, which it keeps for life.</param>
+/// <param name="Schema">Of PostgreSQL; empty: the copy is an SQLite file.</param>
+/// <param name="MadeAt">When the copy was begun.</param>
+/// <param name="Sha256">Of the copy.</param>
+/// <param name="Rows">Of each table.</param>
+internal sealed record Manifest(int Format, string Store, string Schema, DateTimeOffset MadeAt, string Sha256, SortedDictionary<string, long> Rows)
+{
+    public const int Newest = 1;
+    public const string Name = "manifest.json";
+
+    private const int BytesMax = 1 << 20;
+
+    public static string CopyIn(string folder, string schema) => Path.GetFullPath(Path.Combine(folder, schema.Length == 0 ? "cluster.db" : "cluster.dump"));
+
+    public static string HashOf(string file)
+    {
+        using var content = File.OpenRead(file);
+        return Convert.ToHexStringLower(SHA256.HashData(content));
+    }
+
+    /// <exception cref="BackupException">There is none that this release reads.</exception>
+    public static Manifest In(string folder)
+    {
+        var file = new FileInfo(Path.Combine(folder, Name));
+        if (file is not { Exists: true, Length: <= BytesMax }) throw new BackupException($"{folder} has no {Name} of a backup. Name the folder of one, which is called by its time.");
+        try
+        {
+            var manifest = JsonSerializer.Deserialize(File.ReadAllText(file.FullName), ManifestJson.Default.Manifest) ?? throw new JsonException("It is null.");
+            return manifest.Format <= Newest ? manifest : throw new BackupException($"{file} has format {manifest.Format}; this release reads up to {Newest}. Take the one that made it.");
+        }
+        catch (JsonException unread)
+        {
+            throw new BackupException($"{file} is damaged: {unread.Message}");
+        }
+    }
+
+    public void Write(string folder) => File.WriteAllText(Path.Combine(folder, Name), JsonSerializer.Serialize(this, ManifestJson.Default.Manifest));
+}
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, WriteIndented = true, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(Manifest))]
+internal sealed partial class ManifestJson : JsonSerializerContext;

@@ -1,0 +1,87 @@
+using ActorCluster.Backups;
+using ActorCluster.Hosting;
+using ActorCluster.Tests.Cli;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Shared;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Backups;
+
+public sealed class BackupTests(ITestOutputHelper output)
+{
+    [Fact]
+    public async Task Rooms_go_on_from_a_backup_on_SQLite_then_on_PostgreSQL_then_from_a_backup_of_that()
+    {
+        using var server = new PostgresServer();
+        server.Execute("CREATE DATABASE second");
+        await using var net = new TestNet(output);
+        var (store, node) = ($"sqlite:{net.Store}", (await net.StartInOrderAsync("ann"))[0]);
+        await net.JoinRoomsAsync(node);
+        new TestStore(node.Node.Store).Execute("""
+            CREATE TABLE sample_key(number BIGINT PRIMARY KEY, data TEXT); INSERT INTO sample_key VALUES(1, 'é'), (2, NULL); CREATE TABLE "my own"(x);
+            INSERT INTO ac_controller VALUES('report', 'ann', 1, 7, 0, '', '')
+            """);
+        var leftOut = new List<string>();
+
+        foreach (var next in new[] { $"sqlite:{net.Folder}/new place/cluster.db", $"postgres:{server.ConnectionString}", $"postgres:{server.ConnectionString};Database=second" })
+        {
+            var backup = (string)(await ToolTests.JsonAsync("backup", $"{net.Folder}/it's kept", "--store", store, "--keep", "2"))["backup"]!;
+            await RefusedAsync("Stop all its nodes first", "restore", backup, "--store", store);
+            await node.StopAsync();
+            await RefusedAsync("nothing is written over", "restore", backup, "--store", store);
+
+            leftOut.Add((await ToolTests.JsonAsync("restore", backup, "--store", store = next))["leftOut"]!.ToJsonString());
+
+            await (node = net.Start("ann", store.Split(':', 2)[1])).ServesWithAsync();
+            await net.SayInRoomsAsync(node);
+        }
+
+        Assert.Equal(["[]", "[\"my own\"]", "[]"], leftOut);
+        Assert.Equal(12, (await node.Rooms.RoomsOfAsync("eve")).Count);
+        Assert.Equal("é", new TestStore(node.Node.Store).Execute("SELECT max(data) FROM sample_key"));
+        Assert.True((long)(await ToolTests.JsonAsync("status", "--store", store))["controllers"]![0]!["term"]! > 1_000);
+        Assert.Equal(2, Directory.GetDirectories($"{net.Folder}/it's kept").Length);
+        await ToolTests.JsonAsync("check", "--store", store);
+    }
+
+    [Fact]
+    public async Task The_controller_makes_them_when_due_keeps_the_newest_and_one_that_has_changed_is_not_restored()
+    {
+        await using var net = new TestNet(output) { Settings = (_, o) => o.Backup = new() { Folder = Path.Combine(o.Data, "backups"), Schedule = "* * * * * ?", Keep = 1 } };
+        var stranger = Directory.CreateDirectory($"{net.Folder}/ann/backups/2001-01-01T000000.000Z");
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        await TestCluster.UntilAsync("three are made", () => net.Notes.Count(n => n.Contains("A backup is made", StringComparison.Ordinal)), made => made >= 3);
+        await ann.StopAsync();
+        var left = await TestCluster.UntilAsync("one is kept, beside what is no backup", () => Directory.GetDirectories(stranger.Parent!.FullName).Order().ToList(), all => all.Count == 2);
+        Assert.Equal(stranger.FullName, left[0]);
+        await ToolTests.JsonAsync("verify", left[1]);
+
+        await File.AppendAllTextAsync($"{left[1]}/cluster.db", "x");
+
+        Assert.Equal(1, (await ToolTests.RunAsync("verify", left[1])).Code);
+        await RefusedAsync("has changed since it was made", "restore", left[1], "--store", $"sqlite:{net.Folder}/new.db");
+        Assert.False(File.Exists($"{net.Folder}/new.db"));
+    }
+
+    [Fact]
+    public async Task A_folder_that_cannot_be_written_is_a_warning_of_the_doctor()
+    {
+        await using var net = new TestNet(output) { Settings = (_, o) => o.Backup.Folder = o.Store.Sqlite, Times = times => times with { ExaminedEvery = TimeSpan.FromSeconds(0.5) } };
+        await net.StartInOrderAsync("ann");
+        await net.NotedAsync("ann Warning: No backup can be made");
+    }
+
+    [Theory]
+    [InlineData("0 0 3 30 2 ?", "which never comes")]
+    [InlineData("at three", "which cannot be read")]
+    [InlineData("", "which cannot be read")]
+    public void A_calendar_that_is_none_is_refused(string schedule, string why) =>
+        Assert.Contains(why, Assert.Single(new BackupOptions { Folder = "backups", Schedule = schedule }.Faults(DateTimeOffset.UtcNow)), StringComparison.Ordinal);
+
+    private static async Task RefusedAsync(string why, params string[] words)
+    {
+        var (code, said) = await ToolTests.RunAsync(words);
+        Assert.True(code == ExitCodes.Refused && said.Contains(why, StringComparison.Ordinal), said);
+    }
+}

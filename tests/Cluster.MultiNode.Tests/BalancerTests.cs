@@ -1,0 +1,71 @@
+using System.Net;
+using System.Text;
+using ActorCluster.Client;
+using ActorCluster.Demo.Nodes;
+using ActorCluster.MultiNode.Tests.Nodes;
+
+namespace ActorCluster.MultiNode.Tests;
+
+[Collection(nameof(NodeProcesses))]
+public sealed class BalancerTests
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    [Fact]
+    public async Task Behind_HAProxy_and_nginx_people_sign_in_spread_over_three_nodes_and_outlive_one()
+    {
+        await using var cluster = new SampleCluster(0);
+        for (var i = 1; i <= 3; i++) cluster.Nodes.Add(cluster.Add($"node{i}", "--SignIn:Proxy:From", "127.0.0.1", "--SignIn:Register", "true"));
+        await cluster.StartAsync();
+        var ports = FreePorts.From(8440, 2);
+        await using Balancer haproxy = new("haproxy", ports[0], cluster), nginx = new("nginx", ports[1], cluster);
+        var (ann, bob) = (await SignInAsync(haproxy, "ann"), await SignInAsync(nginx, "bob"));
+
+        var kept = ann.GetAllCookies()["node"]!.Value;
+        for (var i = 0; i < 3; i++) await (await AtAsync(kept, () => haproxy.Client(ann), tries: 1)).DisposeAsync();
+        foreach (var node in cluster.Nodes)
+        {
+            await (await AtAsync(node.Name, () => haproxy.Client(Without("node", ann)), tries: 3)).DisposeAsync();
+            await (await AtAsync(node.Name, () => nginx.Client(bob), tries: 60)).DisposeAsync();
+        }
+
+        await using ClusterClient first = await AtAsync(kept, () => haproxy.Client(ann), tries: 1), second = await AtAsync(kept, () => nginx.Client(bob), tries: 60);
+        await first.JoinAsync("lobby").WaitAsync(Patience);
+        await second.JoinAsync("lobby").WaitAsync(Patience);
+        await cluster.Nodes.Single(n => n.Name == kept).KillAsync();
+        Assert.Equal((3, 4), (await first.SayAsync("lobby", "Still here?").WaitAsync(Patience), await second.SayAsync("lobby", "Yes.").WaitAsync(Patience)));
+    }
+
+    private static async Task<CookieContainer> SignInAsync(Balancer balancer, string name)
+    {
+        await balancer.ReadyAsync();
+        var cookies = new CookieContainer();
+        using var browser = balancer.Browser(cookies);
+        browser.DefaultRequestHeaders.Add("X-Forwarded-Proto", "http");
+        Assert.Contains("\"user\":null", await browser.GetStringAsync("/account/me?user=operator"), StringComparison.Ordinal);
+        foreach (var inside in new[] { "/Cluster/Status", "/health/ready", "/CAMServer/healthcheck" }) Assert.Equal(HttpStatusCode.Forbidden, (await browser.GetAsync(inside)).StatusCode);
+        using var made = await browser.PostAsync("/account/register", new StringContent($$"""{"name":"{{name}}","password":"only for these tests"}""", Encoding.UTF8, "application/json"));
+        Assert.True(made.IsSuccessStatusCode, await made.Content.ReadAsStringAsync());
+        Assert.All(cookies.GetAllCookies(), cookie => Assert.True(cookie.Secure, cookie.Name));
+        return cookies;
+    }
+
+    private static async Task<ClusterClient> AtAsync(string node, Func<ClusterClient> make, int tries)
+    {
+        for (var i = 0; i < tries; i++)
+        {
+            var client = make();
+            await client.ConnectAsync().WaitAsync(Patience);
+            if (client.Node == node) return client;
+            await client.DisposeAsync();
+        }
+        throw new InvalidOperationException($"None of {tries} connections came to {node}.");
+    }
+
+    private static CookieContainer Without(string name, CookieContainer cookies)
+    {
+        var rest = new CookieContainer();
+        foreach (var cookie in cookies.GetAllCookies().Where(c => c.Name != name)) rest.Add(cookie);
+        return rest;
+    }
+}
