@@ -15,7 +15,7 @@ public sealed class BalancerTests
     public async Task Behind_HAProxy_and_nginx_people_sign_in_spread_over_three_nodes_and_outlive_one()
     {
         await using var cluster = new SampleCluster(0);
-        for (var i = 1; i <= 3; i++) cluster.Nodes.Add(cluster.Add($"node{i}", "--SignIn:Proxy:From", "127.0.0.1", "--SignIn:Register", "true"));
+        for (var i = 1; i <= 3; i++) cluster.Nodes.Add(cluster.Add($"node{i}", "--SignIn:Proxy:From", "127.0.0.1", "--SignIn:Proxy:Header", "X-Forwarded-User", "--SignIn:Register", "true"));
         await cluster.StartAsync();
         var ports = FreePorts.From(8440, 2);
         await using Balancer haproxy = new("haproxy", ports[0], cluster), nginx = new("nginx", ports[1], cluster);
@@ -42,6 +42,7 @@ public sealed class BalancerTests
         var cookies = new CookieContainer();
         using var browser = balancer.Browser(cookies);
         browser.DefaultRequestHeaders.Add("X-Forwarded-Proto", "http");
+        browser.DefaultRequestHeaders.Add("X-Forwarded-User", "boss");
         Assert.Contains("\"user\":null", await browser.GetStringAsync("/account/me?user=operator"), StringComparison.Ordinal);
         foreach (var inside in new[] { "/Cluster/Status", "/health/ready", "/CAMServer/healthcheck" }) Assert.Equal(HttpStatusCode.Forbidden, (await browser.GetAsync(inside)).StatusCode);
         using var made = await browser.PostAsync("/account/register", new StringContent($$"""{"name":"{{name}}","password":"only for these tests"}""", Encoding.UTF8, "application/json"));

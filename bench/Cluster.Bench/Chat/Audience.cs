@@ -43,7 +43,8 @@ internal sealed class Audience : IDisposable
     {
         // Timers are too coarse: they would send in bursts.
         for (var (started, said) = (Stopwatch.GetTimestamp(), 0); Stopwatch.GetElapsedTime(started).TotalSeconds is var passed && passed < seconds; Thread.Sleep(1))
-            for (; said < passed * deliveries / Members; said++) _members[Interlocked.Read(ref _said) % _members.Length].SayAsync().AsTask().Wait();
+            for (; said < passed * deliveries / Members; said++)
+                _members[Interlocked.Read(ref _said) % _members.Length].SayAsync(due: started + (long)(said * Members / deliveries * Stopwatch.Frequency)).AsTask().Wait();
     }, TaskCreationOptions.LongRunning));
 
     public void Dispose()
@@ -90,10 +91,10 @@ internal sealed class Audience : IDisposable
         public Latencies Waits { get; set; } = new();
 
         /// <summary>A text begins with a sign that nothing else has, its speaker and its time.</summary>
-        public ValueTask SayAsync()
+        public ValueTask SayAsync(long? due = null)
         {
             Interlocked.Increment(ref _audience._said);
-            var frame = _audience._dialect.Say(Interlocked.Increment(ref _id), RoomOf(_number), $"~{_number:0000}{Stopwatch.GetTimestamp():x16}".PadRight(TextCharacters, 'x'));
+            var frame = _audience._dialect.Say(Interlocked.Increment(ref _id), RoomOf(_number), $"~{_number:0000}{due ?? Stopwatch.GetTimestamp():x16}".PadRight(TextCharacters, 'x'));
             return Socket.SendAsync(Encoding.UTF8.GetBytes(frame).AsMemory(), WebSocketMessageType.Text, true, default);
         }
 

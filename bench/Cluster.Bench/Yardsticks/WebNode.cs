@@ -20,7 +20,7 @@ internal static class WebNode
         builder.Logging.ClearProviders();
         var hubs = builder.Services.AddSignalR().AddJsonProtocol(json => json.PayloadSerializerOptions.TypeInfoResolver = new System.Text.Json.Serialization.Metadata.DefaultJsonTypeInfoResolver());
         if (redis.Length > 0) hubs.AddStackExchangeRedis(redis);
-        if (postgres.Length > 0) builder.Services.AddSingleton(NpgsqlDataSource.Create($"{postgres};Maximum Pool Size=16;Max Auto Prepare=4;No Reset On Close=true"));
+        if (postgres.Length > 0) builder.Services.AddSingleton(NpgsqlDataSource.Create($"{postgres};Maximum Pool Size=64;Max Auto Prepare=4;No Reset On Close=true"));
         await using var app = builder.Build();
         app.UseWebSockets();
         app.MapHub<ChatHub>("/hub");

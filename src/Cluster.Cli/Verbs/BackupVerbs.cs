@@ -47,7 +47,7 @@ internal static class BackupVerbs
     private static async Task<int> RestoreAsync(ParseResult given)
     {
         var backup = Backup.At(given.GetRequiredValue(One));
-        return Told(given, "restored", backup, await Restore.RunAsync(backup, StoreOption.AddressOf(given), DateTimeOffset.UtcNow, default).ConfigureAwait(false));
+        return Told(given, "restored", backup, await Restore.RunAsync(backup, StoreOption.AddressOf(given), default).ConfigureAwait(false));
     }
 
     private static int Told(ParseResult given, string what, Backup backup, IReadOnlyList<string> leftOut)

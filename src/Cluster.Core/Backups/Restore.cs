@@ -9,22 +9,20 @@ namespace ActorCluster.Backups;
 /// <summary>Makes a store of a backup, where there is none: nothing is ever written over.</summary>
 internal static class Restore
 {
-    private const long TokensAheadMin = 1_000_000;
+    private const long TokensAheadMin = 1_000;
 
     /// <returns>Tables that were left out.</returns>
     /// <exception cref="BackupException">The backup is damaged, or the place is taken.</exception>
-    public static async Task<IReadOnlyList<string>> RunAsync(Backup backup, StoreAddress store, DateTimeOffset now, CancellationToken cancel)
+    public static async Task<IReadOnlyList<string>> RunAsync(Backup backup, StoreAddress store, CancellationToken cancel)
     {
         if (backup.IsPostgres && backup.Manifest.Schema != store.Schema)
             throw new BackupException($"The backup is of the PostgreSQL schema {backup.Manifest.Schema}. Name a PostgreSQL store with Search Path={backup.Manifest.Schema}.");
-        // Terms and leases that began since the backup are known outside: one a millisecond at most.
-        var ahead = Math.Max(TokensAheadMin, (long)(now - backup.Manifest.MadeAt).TotalMilliseconds);
-        if (store.IsPostgres) return await IntoPostgresAsync(backup, store, ahead, cancel).ConfigureAwait(false);
-        await IntoFileAsync(backup, store, ahead, cancel).ConfigureAwait(false);
+        if (store.IsPostgres) return await IntoPostgresAsync(backup, store, cancel).ConfigureAwait(false);
+        await IntoFileAsync(backup, store, cancel).ConfigureAwait(false);
         return [];
     }
 
-    private static async Task IntoFileAsync(Backup backup, StoreAddress store, long ahead, CancellationToken cancel)
+    private static async Task IntoFileAsync(Backup backup, StoreAddress store, CancellationToken cancel)
     {
         var file = new SqliteConnectionStringBuilder(store.ConnectionString).DataSource;
         if (LifeSigns.AnyRunsOnFile(store)) throw Runs(store);
@@ -35,8 +33,10 @@ internal static class Restore
         var begun = Path.Combine(Directory.CreateDirectory(Path.GetDirectoryName(file)!).FullName, $"restoring-{Guid.NewGuid():n}");
         try
         {
-            using (Stream from = File.OpenRead(backup.Copy), to = File.Create(begun)) await from.CopyToAsync(to, cancel).ConfigureAwait(false);
-            using (var target = WholeStore.OfFile(begun, writes: true)) await EndLivesAsync(target, ahead).ConfigureAwait(false);
+            var own = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+            if (!OperatingSystem.IsWindows()) own.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+            using (Stream from = File.OpenRead(backup.Copy), to = File.Open(begun, own)) await from.CopyToAsync(to, cancel).ConfigureAwait(false);
+            using (var target = WholeStore.OfFile(begun, writes: true)) await EndLivesAsync(target).ConfigureAwait(false);
             BackupShelf.Flush(begun);
             File.Move(begun, file);
         }
@@ -46,20 +46,24 @@ internal static class Restore
         }
     }
 
-    private static async Task<IReadOnlyList<string>> IntoPostgresAsync(Backup backup, StoreAddress store, long ahead, CancellationToken cancel)
+    private static async Task<IReadOnlyList<string>> IntoPostgresAsync(Backup backup, StoreAddress store, CancellationToken cancel)
     {
         using var target = new WholeStore(store);
         await RefuseTakenAsync(target).ConfigureAwait(false);
         await backup.VerifyAsync(cancel).ConfigureAwait(false);
-        await target.Db.RunAsync($"SELECT pg_advisory_lock({StorePreparation.TablesLock})").ConfigureAwait(false); // A node that starts meanwhile waits.
+        await target.Db.RunAsync($"SET statement_timeout = 0; SELECT pg_advisory_lock({StorePreparation.TablesLock})").ConfigureAwait(false); // A node that starts meanwhile waits.
         await RefuseTakenAsync(target).ConfigureAwait(false);
         await StorePreparation.MakeSchemaAsync(target.Db, store).ConfigureAwait(false);
         if (backup.IsPostgres)
+        {
+            // pg_restore commits by itself: no node may take the store for whole before the rest is done.
+            await target.Db.RunAsync($"CREATE TABLE IF NOT EXISTS {store.Table(StorePreparation.HalfRestored)}()").ConfigureAwait(false);
             await PostgresTools.RunAsync("pg_restore", target, ["--dbname=", "--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy], cancel).ConfigureAwait(false);
-        await target.Db.RunAsync("BEGIN").ConfigureAwait(false);
+        }
+        await target.Db.RunAsync($"BEGIN; DROP TABLE IF EXISTS {store.Table(StorePreparation.HalfRestored)}").ConfigureAwait(false);
         var leftOut = backup.IsPostgres ? [] : await SqliteToPostgres.CopyAsync(backup.Copy, target).ConfigureAwait(false);
         await target.ExpectAsync(backup.Manifest.Rows.Where(table => !leftOut.Contains(table.Key))).ConfigureAwait(false);
-        await EndLivesAsync(target, ahead).ConfigureAwait(false);
+        await EndLivesAsync(target).ConfigureAwait(false);
         await target.Db.RunAsync($"ANALYZE {store.Table(JournalSchema.Journal)}; COMMIT").ConfigureAwait(false);
         return leftOut;
     }
@@ -69,18 +73,20 @@ internal static class Restore
         var (store, tables) = (target.Address, await target.TablesAsync().ConfigureAwait(false));
         foreach (var life in tables.Contains("ac_life") ? await target.Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}").ConfigureAwait(false) : [])
             if (await LifeSigns.HoldsLockAsync(target.Db, store, life).ConfigureAwait(false)) throw Runs(store);
-        if (tables.Count > 0)
+        if (tables.Any(table => table != StorePreparation.HalfRestored))
             throw new BackupException($"{StoreLocation.Describe(store)} has tables, and nothing is written over. Name another database, or run: ALTER SCHEMA {store.Schema} RENAME TO {store.Schema}_before");
     }
 
     /// <summary>Nobody need wait for those who ran when the backup was made.</summary>
-    private static async Task EndLivesAsync(WholeStore target, long ahead)
+    private static async Task EndLivesAsync(WholeStore target)
     {
         var store = target.Address;
         await target.Db.RunAsync($"UPDATE {store.Table("ac_life")} SET state = 'Out', why = 'the store was restored' WHERE state <> 'Out'").ConfigureAwait(false);
-        await target.Db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '', life = 0, wanted = '', token = token + @ahead", ("ahead", ahead)).ConfigureAwait(false);
+        // Tokens that were given since the backup are known outside, also those after an earlier restore. None runs ahead of the clock.
+        var token = $"{(store.IsPostgres ? "greatest" : "max")}(token + {TokensAheadMin}, {store.NowMs})";
+        await target.Db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '', life = 0, wanted = '', token = {token}").ConfigureAwait(false);
         if ((await target.TablesAsync().ConfigureAwait(false)).Contains(LeaseTable.Name))
-            await target.Db.RunAsync($"UPDATE {store.Table(LeaseTable.Name)} SET life = 0, until = 0, token = token + @ahead", ("ahead", ahead)).ConfigureAwait(false);
+            await target.Db.RunAsync($"UPDATE {store.Table(LeaseTable.Name)} SET life = 0, until = 0, token = {token}").ConfigureAwait(false);
     }
 
     private static BackupException Runs(StoreAddress store) => new($"A cluster runs on {StoreLocation.Describe(store)}. Stop all its nodes first.");

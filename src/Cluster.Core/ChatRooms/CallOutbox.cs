@@ -7,11 +7,12 @@ namespace ActorCluster.ChatRooms;
 internal sealed class CallOutbox(Action<IRoomMessage> send) : IThreadPoolWorkItem
 {
     private readonly Lock _lock = new();
-    private Dictionary<string, List<RoomCall>> _waiting = new(StringComparer.Ordinal);
-    private Dictionary<string, List<RoomCall>> _leaving = new(StringComparer.Ordinal);
+    private Dictionary<string, List<IRoomMessage>> _waiting = new(StringComparer.Ordinal);
+    private Dictionary<string, List<IRoomMessage>> _leaving = new(StringComparer.Ordinal);
     private bool _isQueued;
 
-    public void Add(RoomCall call)
+    /// <summary>Questions go this way too, or they would overtake the call before them.</summary>
+    public void Add(IRoomMessage call)
     {
         lock (_lock)
         {
@@ -27,8 +28,8 @@ internal sealed class CallOutbox(Action<IRoomMessage> send) : IThreadPoolWorkIte
         lock (_lock) (_waiting, _leaving) = (_leaving, _waiting);
         foreach (var calls in _leaving.Values)
         {
-            if (calls is [var only]) send(only);
-            else foreach (var some in calls.Chunk(RoomCallBundle.CallsMax)) send(new RoomCallBundle(some));
+            if (calls.Count == 1 || calls.Exists(call => call is not RoomCall)) calls.ForEach(send);
+            else foreach (var some in calls.Cast<RoomCall>().Chunk(RoomCallBundle.CallsMax)) send(new RoomCallBundle(some));
         }
         _leaving.Clear();
         lock (_lock)

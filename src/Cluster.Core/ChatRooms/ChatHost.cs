@@ -253,7 +253,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     {
         if (_life is { } life && life.For(call) is null) return Task.FromException<T>(new HostException(HostFailure.NotHosted, $"This program does not host {call.Message.GetType().Name}."));
         if (!_calls.TryAdd(call)) return Task.FromException<T>(_calls.IsClosed ? new HostException(HostFailure.Unavailable, "This node is stopping; ask another one.") : new HostException(HostFailure.Busy, $"Too many calls to {call.Target} wait for an answer. Repeat it later."));
-        if (call.Message is RoomCall first)
+        if (call.Message is IRoomMessage first)
         {
             call.Sent(NowMs);
             _outbox.Add(first);

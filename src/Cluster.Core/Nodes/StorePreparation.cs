@@ -18,6 +18,9 @@ internal static class StorePreparation
 
     public const string TablesLock = "hashtext('actorcluster tables')";
 
+    /// <summary>A table that is there while a restore is not done.</summary>
+    public const string HalfRestored = "ac_restoring";
+
     private const int Busy = 5;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
@@ -84,6 +87,8 @@ internal static class StorePreparation
         await using var transaction = await connection.BeginTransactionAsync().ConfigureAwait(false);
         var db = new StoreSession(connection, transaction);
         await MakeAsync(db, store, Statements(store)).ConfigureAwait(false);
+        if (store.IsPostgres && await db.CountAsync("SELECT count(to_regclass(@table))", ("table", store.Table(HalfRestored))).ConfigureAwait(false) > 0)
+            throw new ClusterStartException($"A restore into {StoreLocation.Describe(store)} has not come to its end. Drop that schema, and restore again.");
         if (await db.CountAsync($"SELECT schema_version FROM {store.Table("ac_cluster")}").ConfigureAwait(false) is var version and > NodeSchema.Version)
             throw new ClusterStartException($"{StoreLocation.Describe(store)} has schema version {version}; this build knows up to {NodeSchema.Version}. Start the newer release that wrote it, or name another store.");
         var id = (await db.ReadAsync(row => row.GetString(0), $"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false))[0];

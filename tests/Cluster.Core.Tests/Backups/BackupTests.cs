@@ -43,6 +43,13 @@ public sealed class BackupTests(ITestOutputHelper output)
         Assert.True((long)(await ToolTests.JsonAsync("status", "--store", store))["controllers"]![0]!["term"]! > 1_000);
         Assert.Equal(2, Directory.GetDirectories($"{net.Folder}/it's kept").Length);
         await ToolTests.JsonAsync("check", "--store", store);
+
+        var last = Backup.At(Directory.GetDirectories($"{net.Folder}/it's kept").Max()!);
+        last.Manifest.Rows["ac_journal"]++;
+        last.Manifest.Write(last.Folder);
+        server.Execute("DROP SCHEMA actorcluster CASCADE");
+        await RefusedAsync("and the manifest says", "restore", last.Folder, "--store", $"postgres:{server.ConnectionString}");
+        Assert.Equal(ExitCodes.Refused, await net.Start("bob", server.ConnectionString).Ended.WaitAsync(TestCluster.Patience));
     }
 
     [Fact]

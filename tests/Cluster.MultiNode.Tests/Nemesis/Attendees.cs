@@ -19,8 +19,8 @@ internal sealed class Attendees : IAsyncDisposable
     private readonly Task _attending;
     private int _acknowledged;
 
-    public Attendees(IReadOnlyList<Uri> hosts) =>
-        _attending = Task.WhenAll(Enumerable.Range(0, People).Select(i => Task.Run(() => AttendAsync($"attendee{i}", [.. hosts.Skip(i), .. hosts.Take(i)]))));
+    public Attendees(IReadOnlyList<Uri> hosts, ConcurrentQueue<string> errors) =>
+        _attending = Task.WhenAll(Enumerable.Range(0, People).Select(i => Task.Run(() => AttendAsync($"attendee{i}", [.. hosts.Skip(i), .. hosts.Take(i)], errors))));
 
     public int Acknowledged => _acknowledged;
 
@@ -53,7 +53,7 @@ internal sealed class Attendees : IAsyncDisposable
             .Take(5).Select(finding => $"In the conference, {finding}.");
     }
 
-    private async Task AttendAsync(string user, IReadOnlyList<Uri> hosts)
+    private async Task AttendAsync(string user, IReadOnlyList<Uri> hosts, ConcurrentQueue<string> errors)
     {
         await using var client = new ClusterClient(new ClusterClientOptions { Hosts = hosts, User = user, SilenceLimit = Crowd.SilenceLimit });
         var (conference, last, wasOut) = (client.Conference(Name), 0L, true);
@@ -85,9 +85,11 @@ internal sealed class Attendees : IAsyncDisposable
                 }
                 catch (ClusterClientException unknown) when (unknown is not CommandRefusedException)
                 {
-                    // It may be in the store, or not.
+                    if (errors.Count < 1_000) errors.Enqueue($"{user}: {unknown.Message}"); // It may be in the store, or not.
                 }
             }
+            if (wasOut) await conference.JoinAsync(cancel: _over.Token);
+            for (var bye = await conference.SayAsync($"{user} says bye", _over.Token); Volatile.Read(ref last) < bye;) await Task.Delay(10, _over.Token);
         }
         catch (Exception cause) when (cause is ClusterClientException or OperationCanceledException)
         {

@@ -32,7 +32,7 @@ internal sealed record NemesisOptions
     /// <summary>Of the scenario.</summary>
     public int Runs { get; init; } = 1;
 
-    /// <summary>The sample server of another release: among mixed faults every second node begins with it, in a scenario all do.</summary>
+    /// <summary>The sample server of another release: among mixed faults every second node begins with it, before a rolling restart all do.</summary>
     public string? Before { get; init; }
 
     /// <summary>Further arguments of each node.</summary>
@@ -80,7 +80,9 @@ internal sealed record NemesisOptions
                 ? value
                 : throw new FormatException($"{arguments[i - 1]} is '{arguments[i]}'; give {least} to {most}.");
         }
-        return options;
+        return options is { Before: not null, Scenario: not null } and not { Scenario: "rolling", Runs: 1 }
+            ? throw new FormatException("--before goes with mixed faults, or with one run of the scenario rolling.")
+            : options;
     }
 
     private static TimeSpan TimeOf(string text)

@@ -26,7 +26,7 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
         ["rolling"] = (s, _) => s.RollingAsync(),
     };
 
-    /// <summary>Waits until each node has rooms that are spoken in, and plays it: to the oldest node in the first run, the second oldest in the next.</summary>
+    /// <summary>Waits until the rooms are spread, and plays it: to the oldest node in the first run, the second oldest in the next.</summary>
     public async Task<TimeSpan> RunAsync(string name, int run)
     {
         await SpreadAsync();
@@ -38,15 +38,18 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
     {
         var (others, begun) = (await LivesAsync(except: node), Stopwatch.GetTimestamp());
         var heal = await new FaultPlan(options.Seed, options.Nodes, [kind], Limit).Make(kind, node).InjectAsync(arena);
+        TimeSpan took;
         try
         {
-            var took = Stopwatch.GetElapsedTime(begun) + await ServedAsync(Stopwatch.GetTimestamp());
-            return await LivesAsync(except: node) == others ? took : throw new InvalidOperationException("A node began anew to which nothing was done.");
+            took = Stopwatch.GetElapsedTime(begun) + await ServedAsync(Stopwatch.GetTimestamp());
+            if ((await ByAgeAsync()).Contains(node)) throw new InvalidOperationException("All were served while the node was still in: it had none of their rooms. Give more --users.");
         }
         finally
         {
             await heal();
         }
+        await Await.UntilAsync("it is back", Limit, async () => (await ByAgeAsync()).Contains(node), arena.Nodes[node].DescribeAsync);
+        return await LivesAsync(except: node) == others ? took : throw new InvalidOperationException("A node began anew to which nothing was done.");
     }
 
     private async Task<TimeSpan> AllKilledAsync()
@@ -68,6 +71,7 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
         await Task.Delay(options.Time);
         await arena.Store.StartAsync();
         var took = await ServedAsync(Stopwatch.GetTimestamp());
+        await Task.Delay(ActorCluster.Nodes.NodeTimes.Default.SilentAfter); // A wrong verdict would have come by then.
         return await StandingAsync() is var after && after == before ? took : throw new InvalidOperationException($"Lives or shards have changed from {before} to {after}.");
 
         async Task<string> StandingAsync() => $"{await LivesAsync()} {string.Join(' ', await RoomShardsAsync())}";
