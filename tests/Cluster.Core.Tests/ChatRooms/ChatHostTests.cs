@@ -2,6 +2,7 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Nodes;
 using ActorCluster.Presence;
 using ActorCluster.Tests.Persistence;
+using Akka.Actor;
 using Akka.TestKit.Xunit2;
 using Xunit.Abstractions;
 
@@ -25,7 +26,7 @@ public sealed class ChatHostTests : TestKit
     [Fact]
     public async Task A_call_that_is_lost_is_sent_again_under_the_same_number_and_id()
     {
-        _host.Start(Sys, TestActor, null);
+        _host.Start(Sys, Region(), null);
         var reply = SayAsync();
         var lost = await ExpectMsgAsync<RoomCall>();
         Assert.Equal(lost, await ExpectMsgAsync<RoomCall>());
@@ -37,7 +38,7 @@ public sealed class ChatHostTests : TestKit
     [Fact]
     public async Task A_room_that_moves_is_asked_again_at_once()
     {
-        _host.Start(Sys, TestActor, null);
+        _host.Start(Sys, Region(), null);
         var reply = SayAsync();
         var call = await ExpectMsgAsync<RoomCall>();
         Answer(Failed(call, HostFailure.Unavailable));
@@ -54,7 +55,7 @@ public sealed class ChatHostTests : TestKit
     [InlineData(HostFailure.OutOfOrder, HostFailure.OutOfOrder)]
     internal async Task A_call_ends_in_what_it_met_with(HostFailure? answer, HostFailure told)
     {
-        _host.Start(Sys, TestActor, null);
+        _host.Start(Sys, Region(), null);
         var reply = SayAsync();
         while (!reply.IsCompleted)
             if (await ReceiveOneAsync(TimeSpan.FromMilliseconds(100)) is RoomCall call && answer is { } kind) Answer(Failed(call, kind));
@@ -64,7 +65,7 @@ public sealed class ChatHostTests : TestKit
     [Fact]
     public async Task A_command_that_came_before_its_predecessor_waits_for_it()
     {
-        _host.Start(Sys, TestActor, null);
+        _host.Start(Sys, Region(), null);
         var (first, second) = (_host.ExecuteAsync("raku", new RoomCommand.Say("ann", "1"), Id with { Sequence = 1 }, 0), SayAsync(after: 1));
         var (early, late) = (await ExpectMsgAsync<RoomCall>(), await ExpectMsgAsync<RoomCall>());
         Answer(Failed(late, HostFailure.OutOfOrder));
@@ -79,7 +80,7 @@ public sealed class ChatHostTests : TestKit
     [Fact]
     public async Task Too_many_calls_to_a_room_are_refused_at_once()
     {
-        _host.Start(Sys, TestActor, null);
+        _host.Start(Sys, Region(), null);
         for (var i = 0; i < 3; i++) _ = SayAsync();
         Assert.Equal(HostFailure.Busy, (await Assert.ThrowsAsync<HostException>(() => SayAsync())).Kind);
     }
@@ -88,7 +89,7 @@ public sealed class ChatHostTests : TestKit
     public async Task A_call_of_before_the_start_is_made_then()
     {
         var reply = SayAsync();
-        _host.Start(Sys, TestActor, null);
+        _host.Start(Sys, Region(), null);
         var call = await ExpectMsgAsync<RoomCall>();
         Answer(new RoomAnswer(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         Assert.Equal(5, (await reply).Seq);
@@ -107,7 +108,7 @@ public sealed class ChatHostTests : TestKit
     [Fact]
     public async Task A_program_says_a_thing_once_by_its_key()
     {
-        _host.Start(Sys, TestActor, null);
+        _host.Start(Sys, Region(), null);
         var (client, key) = (new ChatRoomClient(_host), Guid.NewGuid());
         _ = client.SayAsync("raku", "ann", "hi", key);
         _ = client.SayAsync("raku", "ann", "hi", key);
@@ -120,7 +121,7 @@ public sealed class ChatHostTests : TestKit
     [Fact]
     public async Task Who_cancels_stops_waiting()
     {
-        _host.Start(Sys, TestActor, null);
+        _host.Start(Sys, Region(), null);
         using var cancel = new CancellationTokenSource();
         var reply = new ChatRoomClient(_host).SayAsync("raku", "ann", "hi", cancel: cancel.Token);
         await ExpectMsgAsync<RoomCall>();
@@ -140,6 +141,17 @@ public sealed class ChatHostTests : TestKit
     private Task<RoomReply> SayAsync(long after = IChatHost.Unordered) => _host.ExecuteAsync("raku", new RoomCommand.Say("ann", "hi"), Id, after);
 
     private void Answer(RoomAnswer answer) => Sys.ActorSelection("/user/" + PresenceRegion.Holder).Tell(new RoomAnswers([answer]), TestActor);
+
+    private IActorRef Region() => Sys.ActorOf(Props.Create<OneByOne>(TestActor));
+
+    /// <summary>Whether calls come in a bundle is chance.</summary>
+    private sealed class OneByOne(IActorRef rooms) : UntypedActor
+    {
+        protected override void OnReceive(object message)
+        {
+            foreach (var one in message is RoomCallBundle bundle ? bundle.Calls : (IEnumerable<object>)[message]) rooms.Forward(one);
+        }
+    }
 
     private sealed class Served : INodeView
     {
