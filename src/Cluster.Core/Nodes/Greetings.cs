@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using Akka.Actor;
+using Akka.Remote;
 
 namespace ActorCluster.Nodes;
 
@@ -13,6 +14,10 @@ internal sealed class Greetings(ActorSystem system)
     /// <summary>A link may be cut while this node waits for somebody else.</summary>
     private static readonly TimeSpan HoldsFor = TimeSpan.FromSeconds(3);
 
+    /// <summary>After a cut a connection may stand, and beat, while nobody reads its messages. Akka.Remote keeps it for ever.</summary>
+    private static readonly TimeSpan DialsAnewAfter = 3 * AnswersWithin;
+
+    private readonly Dictionary<long, long> _missedSince = [];
     private readonly Dictionary<long, (Task Answer, long AskedAt)> _asked = [];
     private readonly ConcurrentDictionary<long, long> _answered = new();
 
@@ -20,6 +25,15 @@ internal sealed class Greetings(ActorSystem system)
     public bool DoesAnswer(Life life)
     {
         var has = _answered.TryGetValue(life.Id, out var at) && Stopwatch.GetElapsedTime(at) < HoldsFor;
+        if (has)
+        {
+            _missedSince.Remove(life.Id);
+        }
+        else if (!_missedSince.TryAdd(life.Id, Stopwatch.GetTimestamp()) && Stopwatch.GetElapsedTime(_missedSince[life.Id]) > DialsAnewAfter)
+        {
+            _missedSince.Remove(life.Id);
+            ((IRemoteActorRefProvider)((ExtendedActorSystem)system).Provider).Quarantine(Address.Parse(life.Address), uid: null); // Without a UID it only hangs up.
+        }
         if (!_asked.TryGetValue(life.Id, out var asked) || (asked.Answer.IsCompleted && (!has || Stopwatch.GetElapsedTime(asked.AskedAt) > HoldsFor / 3)))
             _asked[life.Id] = (AskAsync(life), Stopwatch.GetTimestamp());
         return has;
