@@ -58,10 +58,6 @@ say "Build"
 dotnet restore ActorCluster.sln --locked-mode -v quiet || fail "the restore differs from the lock files, or a package is missing."
 dotnet build ActorCluster.sln -c Release --no-restore -v quiet --nologo || fail "the build failed."
 
-say "Format"
-# The build runs the analysers, with warnings as errors; this is the rest of what dotnet format looks at.
-dotnet format whitespace . --folder --exclude classic --verify-no-changes && dotnet format style ActorCluster.sln --no-restore --verify-no-changes --diagnostics IMPORTS || fail "run: dotnet format ActorCluster.sln"
-
 passed=0 failed=0
 log=$(mktemp) || exit 2
 trap 'rm -f "$log"' EXIT
@@ -92,9 +88,13 @@ smoke() {
   done
   rm -f "$errors"
 }
-# Those that start servers mostly wait, so the others run beside them.
+# Those that start servers mostly wait, so the others run beside them, and the check of the formatting too.
+# The build runs the analysers, with warnings as errors; this is the rest of what dotnet format looks at.
+nice dotnet format whitespace . --folder --exclude classic --verify-no-changes && nice dotnet format style ActorCluster.sln --no-restore --verify-no-changes --diagnostics IMPORTS &
+format=$!
 beside='^(persist.*|ask-remote|rooms|restore|placement|presence)$'
 { smoke $(grep -Ev "$beside" <<<"$rows") & smoke $(grep -E "$beside" <<<"$rows"); wait; } | tee "$log"
+wait $format || fail "run: dotnet format ActorCluster.sln"
 runs=$(grep -c '^bench .* runs$' "$log")
 passed=$((passed + runs)) failed=$((failed + $(wc -w <<<"$rows") - runs))
 

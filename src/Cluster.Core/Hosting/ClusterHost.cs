@@ -31,9 +31,11 @@ public static class ClusterHost
         {
             var since = Stopwatch.GetTimestamp();
             ClusterNode? node = null;
+            var toldToStop = CancellationToken.None;
             try
             {
                 var host = build(args);
+                toldToStop = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
                 node = ClusterNode.Of(host.Services.GetRequiredService<AkkaConfigurationBuilder>());
                 if (NodeLink.FaultOf(node.Options.Node.Link) is { } taken) throw new ClusterStartException(taken);
                 await host.RunAsync(stopped.Token).ConfigureAwait(false);
@@ -43,7 +45,7 @@ public static class ClusterHost
                 await Console.Error.WriteLineAsync(refused.Message).ConfigureAwait(false);
                 return refused.ExitCode;
             }
-            catch (Exception) when (node?.End is not null || stopped.IsCancellationRequested)
+            catch (Exception cause) when (node?.End is not null || stopped.IsCancellationRequested || (cause is OperationCanceledException && toldToStop.IsCancellationRequested))
             {
                 // The end says more than what broke on the way to it.
             }

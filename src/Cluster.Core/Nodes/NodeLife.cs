@@ -283,7 +283,7 @@ internal sealed class NodeLife : IAsyncDisposable
         _storeFault = away.Message;
         if (_times.StoreMissedMax > TimeSpan.Zero && Stopwatch.GetElapsedTime(_storeAwaySince) > _times.StoreMissedMax)
             End(new NodeEnd(ExitCodes.StoreMissed, $"the store has not answered for {_times.StoreMissedMax} (Cluster:Node:FrozenMax): {away.Message}", BeginsAnew: false));
-        return isFirst ? BeatInDoubt : _joined.Task.IsCompleted ? Beat : BeatOfWhoeverStarts;
+        return isFirst ? BeatInDoubt : BeatOfWhoeverStarts; // Rooms refuse until this has found the store again.
     }
 
     /// <summary>This life is over, unless it was before.</summary>

@@ -32,6 +32,7 @@ public class ChatRoomWireTests
         ["room.typing.v1"] = ("0A0472616B751203616E6E", new RoomTyping("raku", "ann")),
         ["room.snapshot.v1"] = ("0A070A03616E6E10010A070A03626F6210021203616E6E1A27090807060504030201111817161514131211180420FBE4CA91AF332A020506320201023A020102", new RoomSnapshot("ann", [new RoomMember("ann", 1), new RoomMember("bob", 2)], [new ClientCommands(Id.Client, 4, At, [new ExecutedCommand(5, 1, 1), new ExecutedCommand(6, 2, 2)])])),
         ["room.call.v1"] = ("0A0472616B75100918032203616E6E2A02686931080706050403020139181716151413121140054801", new RoomCall("raku", 9, new RoomCommand.Say("ann", "hi"), Id, IChatHost.Unordered)),
+        ["room.calls.v1"] = ("0A290A0472616B75100918032203616E6E2A02686931080706050403020139181716151413121140054801", new RoomCallBundle([new RoomCall("raku", 9, new RoomCommand.Say("ann", "hi"), Id, IChatHost.Unordered)])),
         ["room.question.v1"] = ("0A0472616B7510091A03616E6E", new RoomQuestion("raku", 9, "ann")),
         ["room.listen.v1"] = ("0A0472616B751001", new RoomListen("raku", Stop: true)),
         ["room.listening.v1"] = ("0A0472616B75100C1803", new RoomListening("raku", 12, 3)),
