@@ -7,6 +7,7 @@ const VOICES_MAX = 51; // With the pictures 60 streams, as many as a media serve
 const RETRY_MS = [100, 200, 400, 800, 1500, 3000, 6000, 10000];
 const TOLD_AFTER = 5; // Failures, or three seconds.
 const LEFT_BEHIND_MS = 5000;
+const SHOWN_WITHIN_MS = 300; // Closing a connection holds up the page, so a new picture is painted first.
 const LISTEN_EVERY_MS = 300;
 const SPEAKS_ABOVE = 0.02; // Of an audio level from 0 to 1.
 const KINDS = ['audio', 'camera', 'screen'];
@@ -24,6 +25,7 @@ export class ConferenceMedia {
   #shown = new Map();
   #lastSpoke = new Map();
   #turn = 0;
+  #leftBehind = 0;
   #jobs = {
     send: new Job(() => this.#send(), message => this.onTrouble('send', message)),
     receive: new Job(() => this.#receive(), message => this.onTrouble('receive', message)),
@@ -55,7 +57,7 @@ export class ConferenceMedia {
     this.#turn++;
     this.#iceServers = iceServers ?? this.#iceServers;
     this.#listening ??= setInterval(() => this.#listen(), LISTEN_EVERY_MS);
-    closeLater(this.#sending?.pc);
+    this.#leaveBehind(this.#sending);
     this.#giveUpReceiving();
     this.#sending = null;
     if (this.#tracks.size > 0) this.#jobs.send.run();
@@ -108,7 +110,7 @@ export class ConferenceMedia {
         const [track, sender] = [this.#tracks.get(kind) ?? null, sending.senders.get(kind)];
         if (sender) await sender.replaceTrack(track);
         else if (track) {
-          sending.senders.set(kind, sending.pc.addTransceiver(track, { direction: 'sendonly' }).sender);
+          sending.senders.set(kind, sending.pc.addTransceiver(track, { direction: 'sendonly', sendEncodings: [kind === 'camera' ? { scaleResolutionDownBy: this.#cameraScale } : {}] }).sender);
           isNew = true;
         }
       }
@@ -125,6 +127,7 @@ export class ConferenceMedia {
       throw error;
     }
     this.#sending = sending;
+    this.#scaleCamera(sending);
     await this.#conference.do('send', { media: [...this.#tracks.keys()] });
   }
 
@@ -175,13 +178,36 @@ export class ConferenceMedia {
     if (offer.sections.length < streams.length) throw new StillMissing(); // Who says that he sends has sent his offer by then, and his pictures follow.
   }
 
+  /** Others see it until they have the next. */
+  #leaveBehind(sending) {
+    if (!sending) return;
+    this.#leftBehind++;
+    this.#scaleCamera(sending);
+    setTimeout(() => {
+      sending.pc.close();
+      this.#leftBehind--;
+      this.#scaleCamera(this.#sending);
+    }, LEFT_BEHIND_MS);
+  }
+
+  /** While it is sent twice it is smaller, so that neither the processor nor the line has more to carry than before. */
+  get #cameraScale() { return this.#leftBehind > 0 ? 2 : 1; }
+
+  #scaleCamera(sending) {
+    const sender = sending?.senders.get('camera');
+    const parameters = sender?.getParameters();
+    if (!parameters?.encodings[0] || parameters.encodings[0].scaleResolutionDownBy === this.#cameraScale) return;
+    parameters.encodings[0].scaleResolutionDownBy = this.#cameraScale;
+    sender.setParameters(parameters).catch(() => {}); // The connection has ended.
+  }
+
   #stillIn(turn) { if (turn !== this.#turn) throw new Error('All connections have begun anew meanwhile.'); }
 
   /** What it shows stays until the next connection has something, or for some seconds. */
   #giveUpReceiving() {
     if (this.#receiving?.pc) {
       this.#former.push(this.#receiving.pc);
-      closeLater(this.#receiving.pc);
+      closeLater(this.#receiving.pc, LEFT_BEHIND_MS);
     }
     this.#receiving = null;
   }
@@ -197,7 +223,7 @@ export class ConferenceMedia {
   /** The server waits for it where it is to stop. */
   #closeFormer() {
     const present = new Set(this.#receiving?.pc?.getReceivers().map(receiver => receiver.track));
-    if ([...this.#shown.values()].every(shown => present.has(shown.track))) for (const pc of this.#former.splice(0)) pc.close();
+    if ([...this.#shown.values()].every(shown => present.has(shown.track))) for (const pc of this.#former.splice(0)) closeLater(pc, SHOWN_WITHIN_MS);
   }
 
   #connect(onFailed) {
@@ -272,8 +298,8 @@ class Job {
 
 const textOf = streams => streams.map(s => keyOf(s.user, s.kind)).sort().join();
 
-function closeLater(pc) {
-  if (pc) setTimeout(() => pc.close(), LEFT_BEHIND_MS);
+function closeLater(pc, ms) {
+  setTimeout(() => pc.close(), ms);
 }
 
 /** All ways to this browser are in the description then, or those that were found in time. */
