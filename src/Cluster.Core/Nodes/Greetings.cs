@@ -17,7 +17,10 @@ internal sealed class Greetings(ActorSystem system)
     /// <summary>After a cut a connection may stand, and beat, while nobody reads its messages. Akka.Remote keeps it for ever.</summary>
     private static readonly TimeSpan DialsAnewAfter = 3 * AnswersWithin;
 
-    private readonly Dictionary<long, long> _missedSince = [];
+    /// <summary>On a machine that is overloaded a handshake takes longer than that, and each new one adds to the load: so the wait doubles.</summary>
+    private const int DoubledMax = 2;
+
+    private readonly Dictionary<long, (long Since, int Dialled)> _missed = [];
     private readonly Dictionary<long, (Task Answer, long AskedAt)> _asked = [];
     private readonly ConcurrentDictionary<long, long> _answered = new();
 
@@ -27,11 +30,12 @@ internal sealed class Greetings(ActorSystem system)
         var has = _answered.TryGetValue(life.Id, out var at) && Stopwatch.GetElapsedTime(at) < HoldsFor;
         if (has)
         {
-            _missedSince.Remove(life.Id);
+            _missed.Remove(life.Id);
         }
-        else if (!_missedSince.TryAdd(life.Id, Stopwatch.GetTimestamp()) && Stopwatch.GetElapsedTime(_missedSince[life.Id]) > DialsAnewAfter)
+        else if (!_missed.TryAdd(life.Id, (Stopwatch.GetTimestamp(), 0)) && _missed[life.Id] is var (since, dialled)
+            && Stopwatch.GetElapsedTime(since) > DialsAnewAfter * (1 << dialled))
         {
-            _missedSince.Remove(life.Id);
+            _missed[life.Id] = (Stopwatch.GetTimestamp(), Math.Min(dialled + 1, DoubledMax));
             ((IRemoteActorRefProvider)((ExtendedActorSystem)system).Provider).Quarantine(Address.Parse(life.Address), uid: null); // Without a UID it only hangs up.
         }
         if (!_asked.TryGetValue(life.Id, out var asked) || (asked.Answer.IsCompleted && (!has || Stopwatch.GetElapsedTime(asked.AskedAt) > HoldsFor / 3)))
