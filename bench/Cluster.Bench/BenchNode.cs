@@ -1,5 +1,7 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
+using ActorCluster.Jobs;
+using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
@@ -22,11 +24,17 @@ internal sealed class BenchNode : IAsyncDisposable
     /// <inheritdoc cref="Rooms" />
     public IPresence Presence => _host.Services.GetRequiredService<IPresence>();
 
+    /// <inheritdoc cref="Rooms" />
+    public IJobs Jobs => _host.Services.GetRequiredService<IJobs>();
+
+    public StoreAddress Store => _host.Services.GetRequiredService<ClusterNode>().Store;
+
     /// <summary>It is a member when this returns.</summary>
     /// <param name="name">Of the node.</param>
     /// <param name="folder">For its data.</param>
     /// <param name="postgres">Connection string; null: an SQLite file in the folder.</param>
-    public static async Task<BenchNode> StartAsync(string name, string folder, string? postgres)
+    /// <param name="settings">As on a command line; with <see cref="Rows.BenchJob.Wanted"/> it runs jobs.</param>
+    public static async Task<BenchNode> StartAsync(string name, string folder, string? postgres, params string[] settings)
     {
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Logging.AddSimpleConsole(console => console.SingleLine = true).SetMinimumLevel(LogLevel.Warning);
@@ -38,10 +46,9 @@ internal sealed class BenchNode : IAsyncDisposable
             ["Cluster:Data"] = folder,
             ["Cluster:Secret"] = "only-for-benches",
             [postgres is null ? "Cluster:Store:Sqlite" : "Cluster:Store:Postgres"] = postgres ?? Path.Combine(folder, "cluster.db"),
-        });
+        }).AddCommandLine(settings);
         builder.Services.AddClusterServices();
-        builder.Services.AddAkka("bench", akka => akka
-            .WithClusterNode(builder.Configuration.GetSection("Cluster"))
+        builder.Services.AddAkka("bench", akka => WithJobs(akka.WithClusterNode(builder.Configuration.GetSection("Cluster")))
             .WithChatRooms()
             .WithPresence()
             .ConfigureLoggers(loggers =>
@@ -53,6 +60,8 @@ internal sealed class BenchNode : IAsyncDisposable
         var host = builder.Build();
         await host.StartAsync().ConfigureAwait(false);
         return new BenchNode(host);
+
+        AkkaConfigurationBuilder WithJobs(AkkaConfigurationBuilder akka) => settings.Contains(Rows.BenchJob.Wanted) ? akka.WithJob<Rows.BenchJob>(Rows.BenchJob.Kind) : akka;
     }
 
     /// <summary>Returns when all its shards are on other nodes.</summary>

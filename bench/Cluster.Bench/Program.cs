@@ -19,6 +19,8 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["move"] = Outages.MoveAsync,
     ["drain"] = Drains.RunAsync,
     ["controller"] = Controllers.RunAsync,
+    ["jobs"] = JobRuns.RateAsync,
+    ["schedules"] = JobRuns.SchedulesAsync,
     ["presence"] = People.GoneAsync,
     ["return"] = People.ReturnAsync,
     ["visit"] = Visits.RunAsync,
@@ -33,8 +35,8 @@ switch (args)
     case ["list"]:
         foreach (var row in rows.Keys) Console.WriteLine(row);
         return 0;
-    case [PeerProcess.Command, var peer, var shared, var users]:
-        await PeerProcess.ServeAsync(peer, shared, int.Parse(users, CultureInfo.InvariantCulture));
+    case [PeerProcess.Command, var peer, var shared, var users, var store, .. var settings]:
+        await PeerProcess.ServeAsync(peer, shared, int.Parse(users, CultureInfo.InvariantCulture), store, settings);
         return 0;
     case [WebNode.Command, var redis, var postgres]:
         await WebNode.ServeAsync(redis, postgres);

@@ -12,15 +12,17 @@ internal static class FormerTool
     /// <summary>Those that only it has.</summary>
     public static readonly (string Name, string Does)[] Verbs =
     [
-        ("move", "copies a store from SQLite to PostgreSQL."),
         ("reappend", "gives back rows that a store has lost."),
         ("recover", "lets a store serve that has lost commits."),
         ("replay", "plays one simulated run again."),
-        ("settings", "shows and changes what all nodes share."),
         ("simulate", "plays seeded faults in virtual time."),
     ];
 
-    public static bool IsMeant(string[] words) => words.Contains(Flag.Name) || Verbs.Any(v => v.Name == words.FirstOrDefault(w => w != Output.Json.Name));
+    public static bool IsMeant(string[] words) => words.Contains(Flag.Name) || words.FirstOrDefault(w => w != Output.Json.Name) switch
+    {
+        "move" => words.Any(w => w.StartsWith("--from", StringComparison.Ordinal)),
+        var verb => Verbs.Any(v => v.Name == verb),
+    };
 
     /// <summary>With this process's input and output; returns its exit code.</summary>
     public static async Task<int> RunAsync(string[] words)

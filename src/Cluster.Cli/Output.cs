@@ -1,6 +1,6 @@
 using System.CommandLine;
-using System.Globalization;
 using System.Text.Json.Nodes;
+using ActorCluster.Events;
 using Spectre.Console;
 
 namespace ActorCluster.Cli;
@@ -13,7 +13,7 @@ internal sealed class Output(TextWriter writer, bool isJson)
     public static Output Of(ParseResult given) => new(given.InvocationConfiguration.Output, given.GetValue(Json));
 
     /// <summary>Without what a terminal would obey: people choose the names of their rooms.</summary>
-    public static string Plain(string text) => string.Concat(text.Select(c => char.IsControl(c) || char.GetUnicodeCategory(c) == UnicodeCategory.Format ? ' ' : c));
+    public static string Plain(string text) => OneLine.Of(text, int.MaxValue);
 
     public static JsonArray List(IEnumerable<JsonNode?> values) => [.. values];
 
@@ -25,6 +25,16 @@ internal sealed class Output(TextWriter writer, bool isJson)
         else forPeople(this);
     }
 
+    /// <summary>For people each list as a table, and each other value as a line.</summary>
+    public void ShowTables(JsonObject found) => Show(found, _ =>
+    {
+        foreach (var (name, value) in found.Where(field => field.Key != "node"))
+        {
+            if (value is JsonArray { Count: > 0 }) Table(name, value);
+            else if ($"{value}".Length > 0) Line($"{name}: {(value is JsonArray ? "none" : value)}");
+        }
+    });
+
     public void Line(string text) => writer.WriteLine(Plain(text));
 
     /// <summary>Objects with the same fields, of which those are shown that any has a value for. Nothing where there are none.</summary>
@@ -32,7 +42,7 @@ internal sealed class Output(TextWriter writer, bool isJson)
     {
         if (objects is not JsonArray { Count: > 0 } rows) return;
         var columns = rows[0]!.AsObject().Select(field => field.Key).Where(key => rows.Any(row => $"{row![key]}".Length > 0)).ToList();
-        var table = new Table().Border(TableBorder.Rounded).AddColumns([.. columns]);
+        var table = new Table().Border(TableBorder.Rounded).AddColumns([.. columns.Select(name => Markup.Escape(Plain(name)))]);
         foreach (var row in rows) table.AddRow(columns.Select(key => new Text(Plain($"{row![key]}"))));
         var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(writer), Ansi = AnsiSupport.No, ColorSystem = ColorSystemSupport.NoColors });
         if (!console.Profile.Out.IsTerminal) console.Profile.Width = 1_000; // A row a line, for grep.

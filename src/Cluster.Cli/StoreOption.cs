@@ -44,8 +44,9 @@ internal static class StoreOption
         }
     }
 
-    public static StoreAddress AddressOf(ParseResult given) => Parse(
-        given.GetValue(Store) ?? FromEnvironment("Sqlite") ?? FromEnvironment("Postgres") ?? throw new RefusalException($"name the store: --store {Forms}."));
+    public static string? Named(ParseResult given) => given.GetValue(Store) ?? FromEnvironment("Sqlite") ?? FromEnvironment("Postgres");
+
+    public static StoreAddress AddressOf(ParseResult given) => Parse(Named(given) ?? throw new RefusalException($"name the store: --store {Forms}."));
 
     public static StoreAddress Parse(string text)
     {

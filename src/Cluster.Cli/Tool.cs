@@ -9,14 +9,14 @@ namespace ActorCluster.Cli;
 /// <summary>Finds the verb that was named, or says in one line what is wrong.</summary>
 internal static class Tool
 {
-    /// <returns>0 done, 1 something was found, 64 refused.</returns>
+    /// <returns>0 done, 1 something was found or not done, 64 refused.</returns>
     public static async Task<int> RunAsync(string[] words, TextWriter output, TextWriter error)
     {
         try
         {
             if (FormerTool.IsMeant(words)) return await FormerTool.RunAsync(words).ConfigureAwait(false);
             var root = new RootCommand("Looks after a cluster and its store.") { ExplainVerb.Make(), StatusVerb.Make(), CheckVerb.Make(), Version() };
-            foreach (var verb in BackupVerbs.Make()) root.Add(verb);
+            foreach (var verb in NodeVerbs.Make().Concat([SettingsVerb.Make(), ImportVerb.Make(), .. BackupVerbs.Make()])) root.Add(verb);
             foreach (var (name, does) in FormerTool.Verbs) root.Add(new Command(name, $"Former engine: {does}"));
             root.Add(Output.Json);
             root.Add(FormerTool.Flag);
@@ -28,7 +28,7 @@ internal static class Tool
         {
             return await FormerTool.RunAsync(words).ConfigureAwait(false);
         }
-        catch (RefusalException refusal)
+        catch (Exception refusal) when (refusal is RefusalException or ClusterStartException)
         {
             await error.WriteLineAsync($"actorcluster: {Output.Plain(refusal.Message)}").ConfigureAwait(false);
             return ExitCodes.Refused;

@@ -50,6 +50,8 @@ internal sealed class ClientSession
     /// <summary>The one connected to, or tried last; null before the first.</summary>
     public Uri? Host => _hosts.Current;
 
+    public IReadOnlyList<ClusterServer> Servers { get; private set; } = [];
+
     /// <summary>As the server has it; empty before the first welcome, and with servers that do not tell.</summary>
     public string User { get; private set; } = "";
 
@@ -172,7 +174,7 @@ internal sealed class ClientSession
         if (_frame.User.Length > 0) User = _frame.User;
         if (_frame.FrameBytesLimit > 0) FrameBytesMax = _frame.FrameBytesLimit;
         TakeSpread();
-        _hosts.Replace(_frame.Hosts);
+        TakeHosts();
         effects.Add(new ClientEffect.Tell(new ConnectionChange.Connected(Node, _frame.Resumed)));
         if (isReset)
         {
@@ -180,6 +182,12 @@ internal sealed class ClientSession
             _rooms.StartAnew();
         }
         _commands.Open(_frame.UnansweredLimit, effects);
+    }
+
+    private void TakeHosts()
+    {
+        if (_frame.Hosts.Count > 0) Servers = [.. _frame.Hosts];
+        _hosts.Replace(_frame.Hosts.ConvertAll(host => host.Url));
     }
 
     private void TakeSpread()
@@ -203,7 +211,7 @@ internal sealed class ClientSession
 
     private void GoAway(List<ClientEffect> effects)
     {
-        _hosts.Replace(_frame.Hosts);
+        TakeHosts();
         effects.Add(new ClientEffect.Tell(new ConnectionChange.GoAway(_frame.Reason)));
         Disconnect($"The node asked its clients to go: {_frame.Reason}", effects);
     }

@@ -59,6 +59,9 @@ public sealed partial class ClusterClient : IAsyncDisposable
     /// <summary>The name of the node connected to; empty while there is none.</summary>
     public string Node => _driver.Ask(static s => s.Node);
 
+    /// <summary>The nodes that the server named last, in fail-over order.</summary>
+    public IReadOnlyList<ClusterServer> Servers => _driver.Ask(static s => s.Servers);
+
     /// <summary>The user's name as the server has it; before the first welcome <see cref="ClusterClientOptions.User"/>, or empty.</summary>
     public string User => _driver.Ask(static s => s.User) is { Length: > 0 } told ? told : _givenUser;
 

@@ -43,7 +43,7 @@ internal sealed class ServerFrame
     public string Url { get; private set; } = "";
     public bool Resumed { get; private set; }
     public bool Stale { get; private set; }
-    public List<Uri> Hosts { get; } = [];
+    public List<ClusterServer> Hosts { get; } = [];
     public int UnansweredLimit { get; private set; }
     public int FrameBytesLimit { get; private set; }
 
@@ -237,11 +237,17 @@ internal sealed class ServerFrame
     private void ReadHosts(ref Utf8JsonReader json)
     {
         while (json.Read() && json.TokenType == JsonTokenType.StartObject)
+        {
+            string? name = null, url = null, description = null;
             while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
             {
-                if (!Is(ref json, "url"u8)) json.Skip();
-                else if (Uri.TryCreate(json.GetString(), UriKind.Absolute, out var host) && host.Scheme is ("http" or "https")) Hosts.Add(host);
+                if (Is(ref json, "url"u8)) url = json.GetString();
+                else if (Is(ref json, "name"u8)) name = json.GetString();
+                else if (Is(ref json, "description"u8)) description = json.GetString();
+                else json.Skip();
             }
+            if (Uri.TryCreate(url, UriKind.Absolute, out var host) && host.Scheme is "http" or "https") Hosts.Add(new(name ?? "", host, description ?? ""));
+        }
     }
 
     private void ReadLimits(ref Utf8JsonReader json)

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using Microsoft.AspNetCore.Builder;
@@ -50,7 +51,7 @@ public static class ClusterEndpoints
     }
 
     /// <summary>Maps <c>/health/live</c> (200 while the process answers) and <c>/health/ready</c> (200 while clients may be sent here; else 503 with the reason).</summary>
-    /// <remarks>For balancers also <c>/CAMServer/healthcheck</c>: <c>{"status":200}</c> while the node is ready and does not drain. A route of that name of the program's own comes first.</remarks>
+    /// <remarks>For balancers also <c>/CAMServer/healthcheck</c>: <c>{"status":200}</c> while the node is ready, does not drain and is no back end. A route of that name of the program's own comes first.</remarks>
     public static void MapClusterHealth(this IEndpointRouteBuilder endpoints)
     {
         var nodeOf = LaterOf<IGatewayNode>(endpoints);
@@ -62,7 +63,7 @@ public static class ClusterEndpoints
             return Results.Json(new HealthReport(status, reason), StatusJson.Default.HealthReport, statusCode: status);
         });
         endpoints.MapMethods("/CAMServer/healthcheck", [HttpMethods.Get, HttpMethods.Head], () =>
-            (nodeOf().Readiness is (false, var reason) ? reason : nodeOf().IsDraining ? "the node drains" : null) is { } why
+            (nodeOf().Readiness is (false, var reason) ? reason : nodeOf().IsDraining ? "the node drains" : nodeOf().IsBackEnd ? "the node is a back end" : null) is { } why
                 ? Results.Json(new HealthReport(503, why), StatusJson.Default.HealthReport, statusCode: StatusCodes.Status503ServiceUnavailable)
                 : Results.Text("""{"status":200}""", "application/json")).WithOrder(1);
     }
@@ -93,6 +94,7 @@ public static class ClusterEndpoints
                 KeepAliveInterval = GatewayLimits.PingEvery,
                 KeepAliveTimeout = GatewayLimits.SilenceAfterPing,
             }).ConfigureAwait(false);
+            Activity.Current = null; // Else all that is said in days would be one trace.
             await gateway.ServeAsync(socket, context.User, context.Request.Path.Value!.Split('/')[^1], context.Connection.RemoteIpAddress).ConfigureAwait(false);
         }
         finally

@@ -6,6 +6,7 @@ using System.Security.Claims;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;
+using ActorCluster.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Gateway;
@@ -30,8 +31,10 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private volatile bool _isStopped;
     private int _connections;
 
-    public ClusterGateway(IChatHost host, IGatewayNode node, ILogger<ClusterGateway> log, TimeProvider? time = null, IMediaCalls? media = null, IRoomPolicy? policy = null, IRoomFiles? files = null)
+    public ClusterGateway(IChatHost host, IGatewayNode node, ILogger<ClusterGateway> log, TimeProvider? time = null, IMediaCalls? media = null, IRoomPolicy? policy = null, IRoomFiles? files = null,
+        Meters? meters = null)
     {
+        meters?.Show("client.connections", "connection", "Clients of this node.", () => _connections);
         (Media, Policy) = (media, policy);
         host.RoomsChanged += TellOfRooms;
         (_host, _node, _log, _time) = (host, node, log, time ?? TimeProvider.System);
@@ -107,7 +110,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public async Task ServeAsync(WebSocket socket, ClaimsPrincipal principal, string path, IPAddress? from)
     {
         var user = principal.Identity?.Name;
-        if (_isStopped || !_node.Readiness.IsReady)
+        if (_isStopped || _node.IsBackEnd || !_node.Readiness.IsReady)
         {
             await SayByeAsync(socket, "NotServing", $"Node {NodeName} cannot serve now; try the next host.").ConfigureAwait(false);
             return;
@@ -178,10 +181,10 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private void Tick()
     {
         var now = Now;
-        var isStranded = _node.IsStranded;
+        var unfit = _node.IsStranded ? "This node has lost the store and other nodes." : _node.IsBackEnd ? "This node is a back end now." : null;
         foreach (var (session, _) in _sessions)
         {
-            if (isStranded) _ = SendAwayAsync(session, "This node has lost the store and other nodes.");
+            if (unfit is not null) _ = SendAwayAsync(session, unfit);
             try { session.Tick(now); }
             catch (Exception cause) { _log.SessionFailed(cause, session.User); } // On a timer's thread it would end the process, and with it everybody's session.
         }

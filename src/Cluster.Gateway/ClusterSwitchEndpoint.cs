@@ -59,7 +59,8 @@ public static class ClusterSwitchEndpoint
         }
         SwitchResult result;
         // Not ended with the request: whoever hangs up would leave a switch under way that nobody looks at.
-        try { result = await controllers.SwitchAsync(name, to, term, CancellationToken.None).ConfigureAwait(false); }
+        Task<SwitchResult> SwitchNowAsync() => controllers.SwitchAsync(name, to, term, CancellationToken.None);
+        try { result = await OperatorRoute.AuditedAsync(context, $"switch {name} to {to}", SwitchNowAsync, r => new(r.Done, r.Reason), why => new(false, 0, why)).ConfigureAwait(false); }
         finally { places.Release(); }
         await AnswerAsync(context, result.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict, result).ConfigureAwait(false);
     }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using ActorCluster.ChatRooms;
+using ActorCluster.Nodes;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Net.Http.Headers;

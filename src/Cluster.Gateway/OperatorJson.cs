@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorCluster.Controller;
 using ActorCluster.Hosting;
@@ -18,4 +19,5 @@ internal sealed record DrainOrder(double Within = 0);
 [JsonSerializable(typeof(SwitchResult))]
 [JsonSerializable(typeof(DrainOrder))]
 [JsonSerializable(typeof(DrainAnswer))]
+[JsonSerializable(typeof(Dictionary<string, JsonElement>))]
 internal sealed partial class OperatorJson : JsonSerializerContext;

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using ActorCluster.Nodes;
+using ActorCluster.Operating;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -25,13 +27,25 @@ internal static class OperatorRoute
     public static TBuilder For<TBuilder>(TBuilder route, string? policy)
         where TBuilder : IEndpointConventionBuilder => policy is null ? route.RequireAuthorization() : route.RequireAuthorization(policy);
 
+    public static string UserOf(HttpContext context) => $"user {context.User.Identity?.Name ?? "without a name"}";
+
+    /// <summary>As the audit log names somebody.</summary>
+    public static string Who(HttpContext context, string name) => $"{name} at {context.Connection.RemoteIpAddress}";
+
+    /// <summary>Does what a signed-in user asks, and writes it into the node's audit log.</summary>
+    public static async Task<T> AuditedAsync<T>(HttpContext context, string what, Func<Task<T>> act, Func<T, Outcome> outcomeOf, Func<string, T> notDone)
+    {
+        try { return await (context.RequestServices.GetService<Audit>()?.RunAsync(Who(context, UserOf(context)), what, act, outcomeOf) ?? act()).ConfigureAwait(false); }
+        catch (StoreAwayException away) { return notDone($"The store does not answer: {away.Message} Ask again; a repeat does no harm."); }
+    }
+
     /// <summary>Null when it is no such object, or too long.</summary>
-    public static async Task<T?> ReadAsync<T>(HttpContext context, JsonTypeInfo<T> type)
+    public static async Task<T?> ReadAsync<T>(HttpContext context, JsonTypeInfo<T> type, int bytesMax = BodyBytesMax)
         where T : class
     {
-        var body = new byte[BodyBytesMax + 1];
+        var body = new byte[bytesMax + 1];
         var length = await context.Request.Body.ReadAtLeastAsync(body, body.Length, throwOnEndOfStream: false, context.RequestAborted).ConfigureAwait(false);
-        if (length > BodyBytesMax) return null;
+        if (length > bytesMax) return null;
         try { return JsonSerializer.Deserialize(body.AsSpan(0, length), type); }
         catch (JsonException) { return null; }
     }

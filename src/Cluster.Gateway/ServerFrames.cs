@@ -187,6 +187,7 @@ internal static class ServerFrames
             w.WriteStartObject();
             w.WriteString("name", host.Name);
             w.WriteString("url", host.Url);
+            if (host.Description.Length > 0) w.WriteString("description", host.Description);
             w.WriteEndObject();
         }
         w.WriteEndArray();

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Text;
 using ActorCluster.ChatRooms;
+using ActorCluster.Nodes;
 
 namespace ActorCluster.Gateway;
 

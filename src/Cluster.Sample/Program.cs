@@ -7,7 +7,9 @@ using Akka.Hosting;
 // The server that an operator runs: one node of the cluster, its gateway, and a small chat page.
 const string DefaultUrl = "http://localhost:8080";
 
-return await ClusterHost.RunAsync(args, Build);
+return OperatingSystem.IsWindows() && args is ["--service", var folder, .. var rest]
+    ? WindowsService.Run(folder, stop => ClusterHost.RunAsync(rest, Build, stop))
+    : await ClusterHost.RunAsync(args, Build);
 
 static WebApplication Build(string[] args)
 {
@@ -29,6 +31,7 @@ static WebApplication Build(string[] args)
     builder.Services.AddClusterGateway();
     builder.Services.AddSignIn(builder.Configuration, data);
     builder.Services.AddOperators();
+    if (builder.Configuration[SampleTelemetry.Endpoint] is { Length: > 0 }) builder.Services.AddOtlp(builder.Configuration["Cluster:Node:Name"] ?? Environment.MachineName);
     builder.Services.AddAkka("collab", akka => akka
         .WithClusterNode(builder.Configuration.GetSection("Cluster"), defaults =>
         {
@@ -40,6 +43,7 @@ static WebApplication Build(string[] args)
         .WithPresence()
         .WithChatRooms()
         .WithConferences()
+        .WithJob<Announce>()
         .WithBeacon(builder.Configuration)
         .ConfigureLoggers(loggers =>
         {

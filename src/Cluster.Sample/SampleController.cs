@@ -5,7 +5,7 @@ using Akka.Hosting;
 
 namespace ActorCluster.Sample;
 
-/// <summary>Adds the <see cref="Beacon"/> where it is wanted, and lets admins switch it and empty nodes.</summary>
+/// <summary>Adds the <see cref="Beacon"/> where it is wanted, and the routes of admins.</summary>
 internal static class SampleController
 {
     private const string Operators = "operators";
@@ -18,7 +18,8 @@ internal static class SampleController
     {
         app.UseAuthorization();
         app.MapClusterDrain(Operators);
-        if (IsWanted(app.Configuration)) app.MapClusterSwitch(Operators);
+        app.MapClusterSwitch(Operators);
+        app.MapClusterCentre(Operators);
     }
 
     private static bool IsWanted(IConfiguration configuration) => configuration[Beacon.Key] is { Length: > 0 };

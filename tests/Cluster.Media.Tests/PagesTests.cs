@@ -21,6 +21,15 @@ public sealed class PagesTests(ITestOutputHelper log)
     }
 
     [Fact]
+    public async Task An_operator_sees_and_changes_the_cluster_in_the_control_centre()
+    {
+        var (code, output) = await OwnNetwork.RunAsync("centre");
+        log.WriteLine(output);
+        Assert.True(code == 0, output);
+        Assert.Contains("100 nodes", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task People_sign_in_and_chat_over_HTTPS_and_read_why_they_are_refused()
     {
         var (code, output) = await OwnNetwork.RunAsync("sign-in");

@@ -22,7 +22,7 @@ public sealed class RefusedStartTests
             cluster.Add(
                 "node 1", "--Cluster:Colour", "red", "--Cluster:Limits:Connections", "many", "--Cluster:Limits:AskTimeout", "00:00:00", "--Cluster:Node:Capacity", "500", "--Cluster:OnDown", "2",
                 "--Cluster:Node:Link", "nowhere", "--Cluster:Data", "", "--Cluster:Store:Sqlite", ""),
-            "Cluster:Colour is no setting; Cluster has Affinity, Backup, Controllers, Data, Downing,",
+            "Cluster:Colour is no setting; Cluster has Affinity, Backup, Checkers, Controllers, Data,",
             "Cluster:Limits:Connections is 'many'; give a whole number.",
             "Cluster:Limits:AskTimeout is 00:00:00; give 10 ms to 5 min.",
             "Cluster:Node:Capacity is 500; give 0.01 to 100.",

@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using ActorCluster.Backups;
 using ActorCluster.Demo.Nodes;
+using ActorCluster.Persistence;
 using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
@@ -44,8 +46,13 @@ internal static class Scale
     public static async Task<Figure> RoomsAsync(BenchOptions options, TempFolder folder)
     {
         using var server = options.Postgres ? PostgresServer.Durable() : null;
+        StoreAddress store;
         await using (var first = await BenchNode.StartAsync("bench", folder.Path, server?.ConnectionString).ConfigureAwait(false))
-            await EachAsync(options.Rooms, options.Callers, room => first.Rooms.JoinAsync(Name(room), "ann")).ConfigureAwait(false);
+        {
+            await first.Rooms.JoinAsync(Name(0), "ann").ConfigureAwait(false);
+            store = first.Store;
+        }
+        await CopyRoomAsync(store, options.Rooms - 1).ConfigureAwait(false);
 
         var started = Stopwatch.GetTimestamp();
         await using var node = await BenchNode.StartAsync("bench", folder.Path, server?.ConnectionString).ConfigureAwait(false);
@@ -55,7 +62,7 @@ internal static class Scale
         await EachAsync(woken, Math.Min(64, options.Callers), async i =>
         {
             var asked = Stopwatch.GetTimestamp();
-            await node.Rooms.SayAsync(Name(i * OneOf), "ann", "Is anybody here?").ConfigureAwait(false);
+            if (await node.Rooms.SayAsync(Name(i * OneOf), "ann", "Is anybody here?").ConfigureAwait(false) is { Seq: not 2 } odd) throw new InvalidOperationException($"A room answers {odd}.");
             lock (waking) waking.Add(Stopwatch.GetTimestamp() - asked);
         }).ConfigureAwait(false);
         var rate = woken / Stopwatch.GetElapsedTime(started).TotalSeconds;
@@ -66,6 +73,19 @@ internal static class Scale
             More = new Dictionary<string, double> { ["kilobytes_awake"] = (GC.GetTotalMemory(forceFullCollection: true) - before) / 1000.0 / woken, ["ready_s"] = ready },
             Config = new Dictionary<string, JsonNode?> { ["rooms"] = options.Rooms, ["woken"] = woken, ["callers"] = Math.Min(64, options.Callers), ["store"] = server is null ? "sqlite" : "postgres" },
         };
+    }
+
+    /// <summary>Made one by one, they would all be awake.</summary>
+    private static async Task CopyRoomAsync(StoreAddress store, int copies)
+    {
+        using var whole = new WholeStore(store, writes: true);
+        foreach (var (table, id, rest) in new[] { ("ac_journal", "persistence_id", "sequence_number, deleted, created, identifier, manifest, message"), ("ac_member", "room", "user_name, since, role, read_to") })
+        {
+            await whole.Db.RunAsync($"""
+                WITH RECURSIVE copy(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM copy WHERE n < {copies})
+                INSERT INTO {store.Table(table)}({id}, {rest}) SELECT 'room/room' || n, {rest} FROM copy, {store.Table(table)} WHERE {id} = 'room/room0'
+                """).ConfigureAwait(false);
+        }
     }
 
     private static string Name(int room) => string.Create(CultureInfo.InvariantCulture, $"room{room}");

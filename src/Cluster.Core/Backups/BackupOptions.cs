@@ -1,4 +1,4 @@
-using Quartz;
+using ActorCluster.Jobs;
 
 namespace ActorCluster.Backups;
 
@@ -15,18 +15,11 @@ public sealed class BackupOptions
     public int Keep { get; set; } = 7;
 
     /// <summary>The first time that is due after a moment; null for none.</summary>
-    internal DateTimeOffset? DueAfter(DateTimeOffset moment) => new CronExpression(Schedule).GetNextValidTimeAfter(moment);
+    internal DateTimeOffset? DueAfter(DateTimeOffset moment) => new Calendar(Schedule, TimeZoneInfo.Local).After(moment);
 
     internal IEnumerable<string> Faults(DateTimeOffset now)
     {
         if (Keep is < 1 or > 10_000) yield return $"Cluster:Backup:Keep is {Keep}; give 1 to 10,000.";
-        if (Folder.Length > 0 && ScheduleFault(now) is { } fault)
-            yield return $"Cluster:Backup:Schedule is '{Schedule}', {fault}; give second, minute, hour, day, month and weekday, for example 0 0 3 * * ?";
-    }
-
-    private string? ScheduleFault(DateTimeOffset now)
-    {
-        try { return DueAfter(now) is null ? "which never comes" : null; }
-        catch (Exception unread) when (unread is FormatException or ArgumentException) { return "which cannot be read"; }
+        if (Folder.Length > 0 && Calendar.Fault(Schedule, now) is { } fault) yield return $"Cluster:Backup:Schedule is {fault}";
     }
 }

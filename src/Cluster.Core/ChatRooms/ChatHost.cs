@@ -5,6 +5,7 @@ using ActorCluster.Conferences;
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
+using ActorCluster.Telemetry;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -39,6 +40,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public IReadOnlyDictionary<string, string> FormerNames { get; set; } = FrozenDictionary<string, string>.Empty;
 
+    public Meters? Meters { get; init; }
+
     public HostState State => _life is null ? HostState.NotServing : _node.State;
 
     public ImmutableArray<ChatNode> Nodes => _node.Nodes;
@@ -59,8 +62,10 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after)
     {
-        var number = _calls.NextNumber();
-        return Call(new PendingCall<RoomReply>(number, room, new RoomCall(room, number, command, id, after)) { GiveUpAtMs = GiveUpAtMs() });
+        var first = new RoomCall(room, _calls.NextNumber(), command, id, after);
+        return Spans.AreWanted || Meters?.TimesCalls == true ? CallSpans.AroundAsync(first, SendAsync, Meters) : SendAsync(first);
+
+        Task<RoomReply> SendAsync(RoomCall call) => Call(new PendingCall<RoomReply>(call.Number, call.Room, call) { GiveUpAtMs = GiveUpAtMs() });
     }
 
     public Task<RoomStanding> StandingAsync(string room, string user, bool withConference = false)

@@ -36,6 +36,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     private List<Owed> _comparing = [];
     private List<RoomItem> _news = [];
     private (long Seq, RoomSnapshot Content)? _snapshot;
+    private CallSpans? _spans;
     private long _snapshotSeq;
     private int _members;
     private bool _isSending;
@@ -194,6 +195,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     /// <param name="message">With a change: the message's row.</param>
     private void Take(RoomCall call, IActorRef asker, StoredEvent? message = null)
     {
+        if (call.Trace.Length > 0) (_spans ??= new()).Begin(asker, call);
         if (_leaving is null && IsOutdated) BeginAnew();
         if (Hindrance is { } refusal)
         {
@@ -337,6 +339,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     {
         if (!_answers.TryGetValue(asker, out var answers)) _answers[asker] = answers = [];
         answers.Add(answer);
+        _spans?.End(asker, answer);
         SendSoon();
     }
 

@@ -17,7 +17,11 @@ internal interface IRoomMessage : IWire, IDeadLetterSuppression
 /// <param name="Command">What is asked.</param>
 /// <param name="Id">Makes a repeat harmless.</param>
 /// <param name="After">As in <see cref="IChatHost.ExecuteAsync"/>.</param>
-internal sealed record RoomCall(string Room, long Number, RoomCommand Command, CommandId Id, long After) : IRoomMessage;
+internal sealed record RoomCall(string Room, long Number, RoomCommand Command, CommandId Id, long After) : IRoomMessage
+{
+    /// <summary>Id of the caller's span; empty where it is not traced.</summary>
+    public string Trace { get; init; } = "";
+}
 
 /// <summary>Calls to one room, in their order. A node that does not know it drops it; each is repeated by itself then.</summary>
 internal sealed record RoomCallBundle(IReadOnlyList<RoomCall> Calls) : IRoomMessage

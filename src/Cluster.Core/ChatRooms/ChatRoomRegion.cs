@@ -13,6 +13,10 @@ internal static class ChatRoomRegion
     /// <summary>Nodes must agree on it, for as long as a cluster lives.</summary>
     public const int Shards = 256;
 
+    private static readonly HashCodeMessageExtractor Extractor = HashCodeMessageExtractor.Create(Shards, message => (message as IRoomMessage)?.Room);
+
+    public static string ShardOf(string room) => Extractor.ShardId(room, null);
+
     /// <summary>Starts this node's region, or its proxy where the node has not the role. Call it once the node is a member.</summary>
     public static Task<IActorRef> StartAsync(ActorSystem system, ChatRoomSettings settings, RoomJournal journal, IShardAllocationStrategy? placement = null, Action<string>? notice = null, TimeProvider? time = null)
     {
@@ -21,7 +25,7 @@ internal static class ChatRoomRegion
             system,
             TypeName,
             room => Props.Create<ChatRoomActor>(room, journal, retention, time ?? TimeProvider.System, notice ?? (static _ => { })), // An expression would be compiled for each room.
-            HashCodeMessageExtractor.Create(Shards, message => (message as IRoomMessage)?.Room),
+            Extractor,
             settings.Role,
             settings.PassivateAfter,
             StopRoom.Instance,

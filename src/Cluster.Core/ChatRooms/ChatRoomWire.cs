@@ -186,6 +186,7 @@ internal static class ChatRoomWire
             ClientLow = Low(call.Id.Client),
             ClientSeq = call.Id.Sequence,
             After = call.After,
+            Trace = call.Trace,
         };
         if (call.Command is RoomCommand.Change change) wire.Of = change.Of;
         switch (call.Command)
@@ -243,7 +244,7 @@ internal static class ChatRoomWire
             Wire.RoomCall.Types.Kind.Do => new ConferenceCommand.Do(wire.User, ConferenceWire.ActOf(wire.Deed), wire.Deed.Whom, (MediaKinds)wire.Deed.Sends),
             _ => throw new InvalidDataException($"A room knows no command {wire.Kind}; update this node."),
         };
-        return new RoomCall(wire.Room, wire.Number, wire.Admin ? command with { IsAdmin = true } : command, new CommandId(Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq), wire.After);
+        return new RoomCall(wire.Room, wire.Number, wire.Admin ? command with { IsAdmin = true } : command, new CommandId(Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq), wire.After) { Trace = wire.Trace };
     }
 
     private static Wire.RoomAnswers.Types.Item ToWire(RoomAnswer answer) => answer switch

@@ -99,7 +99,8 @@ internal enum HostState
 /// <summary>A member as clients are told of it.</summary>
 /// <param name="Name">Node name.</param>
 /// <param name="Url">Where clients reach it; empty for nowhere.</param>
-internal sealed record ChatNode(string Name, string Url);
+/// <param name="Description">For people.</param>
+internal sealed record ChatNode(string Name, string Url, string Description = "");
 
 /// <summary>What a room says of a user.</summary>
 /// <param name="JoinedSeq">Sequence of the join, 0 for no member.</param>

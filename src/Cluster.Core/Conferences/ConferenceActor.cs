@@ -63,7 +63,7 @@ internal sealed class ConferenceActor : ChatRoomActor, IWithTimers
                     _chooseAgainAt = Now;
                     SeeToMedia();
                 }
-                else Choose(places => places.MoveAsync(_name));
+                else Choose(places => places.MoveAsync(_name, leaves.To.Length > 0 ? leaves.To : null));
                 return;
             case Chosen chosen:
                 Take(chosen);

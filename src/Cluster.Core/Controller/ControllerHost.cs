@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorCluster.Events;
 using ActorCluster.Hosting;
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
@@ -20,10 +21,16 @@ internal sealed class ControllerHost : IAsyncDisposable
     private volatile bool _isLeaving;
     private volatile bool _isOver;
 
-    public ControllerHost(ImmutableArray<ControllerSetup> setups, NodeLife life, StoreAddress store, ControllerTimes times, IServiceScopeFactory scopes, Action<string> endProcess, ILogger log)
+    public ControllerHost(ImmutableArray<ControllerSetup> setups, NodeLife life, StoreAddress store, ControllerTimes times, IServiceScopeFactory scopes, Chronicle chronicle, ILogger log)
     {
         (_life, _times, _log, Store) = (life, times, log, new ControllerStore(store));
-        _seats = [.. setups.Select(setup => new ControllerSeat(setup, times, Store, life.Self, scopes, Wake, endProcess, log))];
+        _seats =
+        [
+            .. setups.Select(setup => new ControllerSeat(setup, times, Store, life.Self, scopes, Wake, Environment.FailFast, log)
+            {
+                Came = (term, why) => chronicle.Note(db => NoteAsync(store, db, setup.Plan, term, why)),
+            }),
+        ];
         _loop = Task.Run(RunAsync);
         _ = WakeAtEndAsync();
     }
@@ -46,7 +53,7 @@ internal sealed class ControllerHost : IAsyncDisposable
         return
         [
             .. _seats.Select(seat => seat.Plan).Select(plan => (Plan: plan, Row: rows.FirstOrDefault(r => r.Name == plan.Name) ?? new ControllerRow(plan.Name)))
-                .Select(s => new SingletonStatus(s.Plan.Name, s.Row.Node, s.Row.Token, [.. s.Plan.Succession(roster, s.Row).Select(l => l.Name)])),
+                .Select(s => new SingletonStatus(s.Plan.Name, s.Row.Life == 0 ? "" : s.Row.Node, s.Row.Token, [.. s.Plan.Succession(roster, s.Row).Select(l => l.Name)])),
         ];
     }
 
@@ -113,6 +120,14 @@ internal sealed class ControllerHost : IAsyncDisposable
             if (row is not null) goesOn |= await seat.TurnAsync(row, _life.Roster, mayHost).ConfigureAwait(false);
         }
         return goesOn;
+    }
+
+    private async Task NoteAsync(StoreAddress store, StoreSession db, ControllerPlan plan, long term, string why)
+    {
+        var node = _life.Self.Name;
+        await new HomeTable(store, db, HomeTable.Controller).WriteAsync(new Home(plan.Name, node, _life.Self.Id, why)).ConfigureAwait(false);
+        if (term > 1 && !plan.AlwaysFailsOver)
+            await new EventTable(store, db).AddAsync(new($"term-{plan.Name}-{term}", ClusterEvent.Failover, node, $"{plan.Name} runs on {node}: {why}")).ConfigureAwait(false);
     }
 
     private async Task WakeAtEndAsync()

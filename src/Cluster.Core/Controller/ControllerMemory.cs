@@ -41,6 +41,6 @@ internal sealed class ControllerMemory(ControllerPlan plan, ControllerTimes time
         MayHost = mayHost,
         FreeFor = now - _freeSince,
         Own = own,
-        Succession = [.. _succession.Select(l => new HostSight(l.Name, l.Id, now - _upSince[l.Id]))],
+        Succession = [.. _succession.Select(l => new HostSight(l.Name, l.Id, now - _upSince[l.Id], plan.TierOf(l)))],
     };
 }

@@ -1,13 +1,12 @@
 using System.Collections.Immutable;
 using System.Text;
+using ActorCluster.Hosting;
 
 namespace ActorCluster.Controller;
 
 /// <summary>Names of controllers, by which operators and the store know them.</summary>
 internal static class ControllerNames
 {
-    private const int LengthMax = 64;
-
     /// <summary><c>NightlyReport</c> is <c>nightly-report</c>.</summary>
     public static string Of(Type work)
     {
@@ -24,8 +23,8 @@ internal static class ControllerNames
     /// <summary>What is wrong with a controller, one line each.</summary>
     public static IEnumerable<string> Faults(string name, ControllerOptions options, IEnumerable<string> others)
     {
-        if (name.Length is < 1 or > LengthMax || !char.IsAsciiLetterOrDigit(name[0]) || name.Any(c => !char.IsAsciiLetterOrDigit(c) && c is not ('-' or '_' or '.')))
-            yield return $"WithController: the name is '{name}'; give 1 to {LengthMax} letters, digits, '-', '_' or '.', the first a letter or digit.";
+        if (!PlainName.Is(name))
+            yield return $"WithController: the name is '{name}'; {PlainName.Mend}.";
         if (others.Contains(name, StringComparer.OrdinalIgnoreCase))
             yield return $"WithController: there are two controllers named '{name}'; give one of them another name.";
         foreach (var twice in options.HostList.CountBy(h => h).Where(h => h.Value > 1))

@@ -4,7 +4,7 @@ namespace ActorCluster.Controller;
 
 /// <summary>Who runs a controller, by the store's word, which alone counts.</summary>
 /// <param name="Name">Of the controller.</param>
-/// <param name="Node">Name of the node that holds it; empty for nobody.</param>
+/// <param name="Node">Name of the node that holds it, or that it waits for; empty for nobody.</param>
 /// <param name="Life">Its life; 0 for nobody.</param>
 /// <param name="Token">Number of the last term that began; 0 before the first.</param>
 /// <param name="Renewal">Changes with each taking, renewal and release. Only whether it changes says something.</param>

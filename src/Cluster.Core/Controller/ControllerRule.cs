@@ -38,10 +38,11 @@ internal static class ControllerRule
     public static HostSight? Preferred(ControllerSight sight, SingletonMode mode, ControllerTimes times)
     {
         if (sight.Own is not { } own || sight.Succession.IsEmpty) return null;
+        if (sight.Succession[0].Tier < sight.Succession.FirstOrDefault(h => h.Life == sight.Self)?.Tier) return sight.Succession[0];
         return mode switch
         {
             // Whoever was chosen by a switch keeps it for as long.
-            SingletonMode.PreferFirst when own.HeldFor >= times.SettledAfter => sight.Succession.TakeWhile(h => h.Life != sight.Self).FirstOrDefault(h => h.UpFor >= times.SettledAfter),
+            SingletonMode.PreferFirst when sight.GivesBack && own.HeldFor >= times.SettledAfter => sight.Succession.TakeWhile(h => h.Life != sight.Self).FirstOrDefault(h => h.UpFor >= times.SettledAfter),
             // One that was there already when this host took over was passed by then.
             SingletonMode.LastOnline when sight.Succession[0] is var last && last.Life != sight.Self && last.UpFor < own.HeldFor => last,
             _ => null,
@@ -76,7 +77,8 @@ internal static class ControllerRule
     /// <summary>How many are to be let go first; null for whoever may not run it. A host that is wanted is the first, whatever the order.</summary>
     private static int? RankOf(ControllerSight sight)
     {
-        var order = sight.Succession.OrderByDescending(h => h.Name == sight.Row.Wanted).Select(h => h.Life).ToList();
+        var order = sight.Succession.Where(h => !sight.WaitsForItsNode || h.Name == sight.Row.Node || h.Name == sight.Row.Wanted)
+            .OrderByDescending(h => h.Name == sight.Row.Wanted).Select(h => h.Life).ToList();
         return order.IndexOf(sight.Self) is >= 0 and var rank ? rank : null;
     }
 }

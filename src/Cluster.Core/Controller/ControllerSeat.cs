@@ -21,6 +21,9 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
 
     public ControllerPlan Plan => setup.Plan;
 
+    /// <summary>Told the term and the reason when it comes to this life.</summary>
+    public Action<long, string>? Came { get; init; }
+
     /// <summary>Nothing of it runs here.</summary>
     public bool IsIdle => _work is null;
 
@@ -34,12 +37,16 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
         _memory.Saw(row, roster, store.Timeline, now);
         if (_work?.Ended.IsCompleted == true && (row.Life, row.Token) != (self.Id, _work.Term.Token)) _work = null;
         LookAfterWork(now);
-        var sight = _memory.Sight(self.Id, mayHost, Own(now), now);
+        var sight = _memory.Sight(self.Id, mayHost, Own(now), now) with
+        {
+            WaitsForItsNode = Plan.WaitsForItsNode(row, roster),
+            GivesBack = roster.Live.Options.Failover.GivesBackAt(TimeOnly.FromTimeSpan(TimeProvider.System.GetLocalNow().TimeOfDay)),
+        };
         WarnWhereNobodyMay(sight);
-        switch (ControllerRule.Next(sight, Plan.Mode, times))
+        switch (ControllerRule.Next(sight, Plan.ModeIn(roster), times))
         {
             case ControllerStep.Take:
-                return await TakeAsync(row).ConfigureAwait(false);
+                return await TakeAsync(row, roster).ConfigureAwait(false);
             case ControllerStep.Renew:
                 await RenewAsync(row).ConfigureAwait(false);
                 return false;
@@ -52,11 +59,11 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
                 _work.Lose();
                 return false;
             case ControllerStep.Release:
-                await store.ReleaseAsync(row).ConfigureAwait(false);
+                await store.ReleaseAsync(row, keepsName: !mayHost && (roster.Find(self.Id)?.State == LifeState.In ? Plan.WaitsAfterStop(roster) : sight.WaitsForItsNode)).ConfigureAwait(false);
                 _work = null;
                 return true;
             case ControllerStep.Prefer:
-                return await store.WantAsync(row, ControllerRule.Preferred(sight, Plan.Mode, times)!.Name).ConfigureAwait(false);
+                return await store.WantAsync(row, ControllerRule.Preferred(sight, Plan.ModeIn(roster), times)!.Name).ConfigureAwait(false);
             case ControllerStep.Stay:
                 return await store.WantAsync(row, "").ConfigureAwait(false);
             default:
@@ -108,12 +115,16 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
         _isMissed = isMissed;
     }
 
-    private async Task<bool> TakeAsync(ControllerRow row)
+    private async Task<bool> TakeAsync(ControllerRow row, Roster roster)
     {
         var asked = Now; // Before the call: nobody else's wait can have begun earlier.
         var token = row.NextToken(store.Timeline);
         if (!await store.TakeAsync(row, self.Name, self.Id).ConfigureAwait(false)) return false;
-        if (row.Life != self.Id) _heldSince = asked;
+        if (row.Life != self.Id)
+        {
+            _heldSince = asked;
+            Came?.Invoke(token, Plan.WhyTo(roster.Find(self.Id) ?? self, row, roster));
+        }
         (_renewedAt, _beginsAgainAt) = (asked, null);
         log.Begins(Plan.Name, token);
         _work = new ControllerWork(Plan.Name, token, asked, times, RunAsync, endProcess);

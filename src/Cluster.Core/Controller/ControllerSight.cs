@@ -19,6 +19,12 @@ internal sealed record ControllerSight
     /// <summary>For how long this host has seen that nobody can run it; null while somebody may.</summary>
     public TimeSpan? FreeFor { get; init; }
 
+    /// <inheritdoc cref="ControllerPlan.WaitsForItsNode" />
+    public bool WaitsForItsNode { get; init; }
+
+    /// <summary>It is an hour at which a preferred host gets it back.</summary>
+    public bool GivesBack { get; init; } = true;
+
     /// <summary>What runs here, or did last; null for nothing.</summary>
     public OwnTerm? Own { get; init; }
 
@@ -39,4 +45,5 @@ internal sealed record OwnTerm(long Token, bool HasEnded, bool IsToldToStop, boo
 /// <param name="Name">Of the node.</param>
 /// <param name="Life">Its life.</param>
 /// <param name="UpFor">For how long this host has seen that it is ready.</param>
-internal sealed record HostSight(string Name, long Life, TimeSpan UpFor);
+/// <param name="Tier"><see cref="ControllerPlan.TierOf"/>.</param>
+internal sealed record HostSight(string Name, long Life, TimeSpan UpFor, int Tier = 0);

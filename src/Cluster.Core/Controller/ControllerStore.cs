@@ -69,8 +69,8 @@ internal sealed class ControllerStore : IAsyncDisposable
 
     /// <summary>The holder that was seen gives the row back; whoever is wanted there may take it first.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; the row may be free.</exception>
-    public Task<bool> ReleaseAsync(ControllerRow seen) =>
-        ChangeAsync($"UPDATE {_rows} SET node = '', life = 0, renewal = renewal + 1 WHERE name = @name AND token = @token AND life = @life", ("name", seen.Name), ("token", seen.Token), ("life", seen.Life));
+    public Task<bool> ReleaseAsync(ControllerRow seen, bool keepsName = false) =>
+        ChangeAsync($"UPDATE {_rows} SET node = {(keepsName ? "node" : "''")}, life = 0, renewal = renewal + 1 WHERE name = @name AND token = @token AND life = @life", ("name", seen.Name), ("token", seen.Token), ("life", seen.Life));
 
     /// <summary>Writes down to which node the term that was seen is to go; empty for none. False: the term is over, or somebody else wants something.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; it may be written.</exception>

@@ -20,8 +20,10 @@ internal static class SwitchRule
         if (row.Token != term) return Refused($"The term of {plan.Name} is {row.Token}, held by {holder}; {term} is over.");
         if (roster.In.FirstOrDefault(l => l.Name == to) is not { } life) return Refused($"{to} is no live member; members are {Names(roster.In)}.");
         if (!hosts.Contains(life)) return Refused($"{to} may not run {plan.Name} now; {(hosts.IsEmpty ? "nobody" : Names(hosts))} may.");
+        if (plan.TierOf(life) > plan.TierOf(hosts[0]))
+            return Refused($"{plan.Name} would not stay: {(life.FreeBy is null ? $"{hosts[0].Name} is in controller mode" : $"{to} drains, or is a front end")}. Change that first.");
         if (!isHeard(life)) return Refused($"{to} does not answer; nothing was changed.");
-        return row.Wanted.Length > 0 && row.Wanted != to ? Refused($"{plan.Name} is on its way to {row.Wanted}.") : null;
+        return row.Wanted != to && hosts.Any(h => h.Name == row.Wanted) ? Refused($"{plan.Name} is on its way to {row.Wanted}.") : null;
 
         SwitchResult Refused(string reason) => new(false, row.Token, reason);
         static string Names(IEnumerable<Life> lives) => string.Join(", ", lives.Select(l => l.Name));

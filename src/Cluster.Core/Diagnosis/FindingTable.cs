@@ -1,3 +1,4 @@
+using System.Data.Common;
 using ActorCluster.Persistence;
 
 namespace ActorCluster.Diagnosis;
@@ -22,8 +23,13 @@ internal static class FindingTable
         return true;
     }
 
+    public static async Task<ILookup<long, Finding>> ByLifeAsync(StoreSession db, StoreAddress store) =>
+        (await db.ReadAsync(row => (Life: row.GetInt64(3), Found: Read(row)), $"SELECT kind, is_fault, said, life FROM {store.Table(Name)}").ConfigureAwait(false))
+        .ToLookup(f => f.Life, f => f.Found);
+
     /// <summary>Of members, each once.</summary>
     public static Task<List<Finding>> ReadAsync(StoreSession db, StoreAddress store) => db.ReadAsync(
-        row => new Finding(row.GetString(0), row.GetInt32(1) != 0, row.GetString(2)),
-        $"SELECT DISTINCT kind, is_fault, said FROM {store.Table(Name)} JOIN {store.Table("ac_life")} ON id = life WHERE state = 'In' ORDER BY kind, said");
+        Read, $"SELECT DISTINCT kind, is_fault, said FROM {store.Table(Name)} JOIN {store.Table("ac_life")} ON id = life WHERE state = 'In' ORDER BY kind, said");
+
+    private static Finding Read(DbDataReader row) => new(row.GetString(0), row.GetInt32(1) != 0, row.GetString(2));
 }

@@ -9,7 +9,8 @@ internal static class WitnessCall
     private const int KilobytesMax = 64;
     private static readonly TimeSpan Within = TimeSpan.FromSeconds(5);
 
-    private static readonly HttpClient Http = new(new SocketsHttpHandler
+    /// <summary>For addresses out of the configuration: no redirects, no proxy, nothing link-local.</summary>
+    public static readonly HttpClient Http = new(new SocketsHttpHandler
     {
         AllowAutoRedirect = false,
         UseProxy = false,

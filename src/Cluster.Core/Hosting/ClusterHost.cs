@@ -20,10 +20,13 @@ public static class ClusterHost
     /// The exit code: 0 stopped in good order; 64 refused at start, one line on the error stream for each fault; 70 a broken invariant; 75 declared out, with <c>Cluster:OnDown</c> on <c>Exit</c>;
     /// 76 without the store for too long; 78 another store.
     /// </returns>
-    public static async Task<int> RunAsync(string[] args, Func<string[], IHost> build)
+    public static Task<int> RunAsync(string[] args, Func<string[], IHost> build) => RunAsync(args, build, CancellationToken.None);
+
+    /// <summary>The same for a process that is stopped by other means than a signal, as a service of Windows is.</summary>
+    public static async Task<int> RunAsync(string[] args, Func<string[], IHost> build, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(build);
-        using var stopped = new CancellationTokenSource();
+        using var stopped = CancellationTokenSource.CreateLinkedTokenSource(stop);
         using var onTerm = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var onInt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         var pause = TimeSpan.Zero;

@@ -7,12 +7,15 @@ using ActorCluster.Conferences;
 using ActorCluster.Controller;
 using ActorCluster.Diagnosis;
 using ActorCluster.Downing;
+using ActorCluster.Events;
+using ActorCluster.Import;
 using ActorCluster.Media;
 using ActorCluster.Media.Janus;
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
 using ActorCluster.Placement;
 using ActorCluster.Presence;
+using ActorCluster.Settings;
 using ActorCluster.Shards;
 using Akka.Actor;
 using Akka.Cluster;
@@ -60,15 +63,25 @@ internal sealed class ClusterNode : INodeView
             JournalRows = options.Retention.JournalRows,
         };
         (_roomJournal, _presenceStore) = (new RoomJournal(Store), new PresenceStore(Store));
-        Chat = new ChatHost(this, _roomSettings, _roomJournal);
+        Duties = new NodeDuties(this);
+        Chat = new ChatHost(this, _roomSettings, _roomJournal) { Meters = Duties.Meters };
         ControllerTimes = Store.IsPostgres ? ControllerTimes.Postgres : ControllerTimes.Default;
-        _stopped = new Lazy<Task>(() => Task.WhenAll([.. _fronts.Select(front => front.StopAsync(_end?.Reason ?? "this node stops")), Controllers?.LeaveAsync() ?? Task.CompletedTask, _media?.LeaveAsync() ?? Task.CompletedTask]));
+        _stopped = new Lazy<Task>(() => Task.WhenAll(
+        [
+            .. _fronts.Select(front => front.StopAsync(_end?.Reason ?? "this node stops")),
+            Controllers?.LeaveAsync() ?? Task.CompletedTask, _media?.LeaveAsync() ?? Task.CompletedTask, Duties.StopServingAsync(),
+        ]));
     }
 
     public ClusterOptions Options { get; }
 
     /// <summary>The section that the options came from.</summary>
     public required IConfigurationSection Settings { get; init; }
+
+    /// <summary>For the log.</summary>
+    public required IReadOnlyList<ImportedKey> Imported { get; init; }
+
+    public NodeDuties Duties { get; }
 
     public StoreAddress Store { get; }
 
@@ -146,7 +159,7 @@ internal sealed class ClusterNode : INodeView
             [
                 .. _cluster.State.Members.Where(m => m.Status == MemberStatus.Up).OrderBy(m => m, Member.AgeOrdering)
                     .Select(m => rows.FirstOrDefault(l => l.Is(m.UniqueAddress)))
-                    .OfType<Life>().Select(l => new ChatNode(l.Name, l.Url)),
+                    .OfType<Life>().Select(l => new ChatNode(l.Name, l.Mode == NodeMode.BackEnd ? "" : l.Url, l.Description)),
             ];
         }
     }
@@ -159,9 +172,8 @@ internal sealed class ClusterNode : INodeView
     public static ClusterNode Of(AkkaConfigurationBuilder akka) =>
         s_nodes.TryGetValue(akka, out var node) ? node : throw new InvalidOperationException("This actor system is no node yet: call .WithClusterNode(...) first, inside AddAkka.");
 
-    public static ClusterNode Add(AkkaConfigurationBuilder akka, ClusterOptions options, ImmutableArray<string> ignored, IConfigurationSection settings)
+    public static ClusterNode Add(AkkaConfigurationBuilder akka, ClusterNode node)
     {
-        var node = new ClusterNode(options, ignored) { Settings = settings };
         s_nodes.Add(akka, node);
         return node;
     }
@@ -192,9 +204,9 @@ internal sealed class ClusterNode : INodeView
     /// <summary>Waits until nothing of this life runs any more, so that the next may take its place.</summary>
     public async Task StopAsync()
     {
-        if (_system is null || _system.WhenTerminated.IsCompleted) return;
         _gate.Open();
-        await CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClrExitReason.Instance).ConfigureAwait(false);
+        if (_system is { WhenTerminated.IsCompleted: false }) await CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClrExitReason.Instance).ConfigureAwait(false);
+        await Duties.EndAsync().ConfigureAwait(false);
     }
 
     private static bool IsToldToStop(IHostApplicationLifetime? host) => host?.ApplicationStopping.IsCancellationRequested == true;
@@ -202,6 +214,8 @@ internal sealed class ClusterNode : INodeView
     private async Task JoinAsync(ActorSystem system, IDependencyResolver services, ILogger log, IHostApplicationLifetime? host)
     {
         foreach (var key in _ignored) log.Ignored(key);
+        foreach (var key in Imported.DistinctBy(k => (k.Key, k.Why))) log.Imported(OneLine.Of(key.Key), key.Became.Length > 0 ? key.Became : "nothing", key.Why);
+        Duties.AddControllers();
         ControllerExtensions.RefuseUnknown(Settings, ControllerSetups);
         _cluster = Cluster.Get(system);
         if (!_cluster.SelfAddress.Protocol.EndsWith("ssl.tcp", StringComparison.Ordinal))
@@ -209,9 +223,11 @@ internal sealed class ClusterNode : INodeView
         var stop = host?.ApplicationStopping ?? CancellationToken.None;
         _fronts = [.. services.GetService<IEnumerable<IChatFront>>() ?? []];
         log.Starts(Options.Node.Name, StoreLocation.Describe(Store), _cluster.SelfAddress.ToString());
+        await Duties.StartAsync(log, stop).ConfigureAwait(false);
         var former = FormerRoom.All(Store, progress => _waitsFor = progress, log, TimeProvider.System);
         await StorePreparation.RunAsync(Store, former, waits => Waits(log, waits), new KnownStore(Options.Data, Store), stop).ConfigureAwait(false);
         Chat.FormerNames = former.Renamed;
+        await Duties.PassCheckersAsync(waits => Waits(log, waits), stop).ConfigureAwait(false);
         _waitsFor = null;
         var rehearsed = HasChatRooms ? Rehearsal.RunAsync(system, OwnRoom, _roomJournal) : Task.CompletedTask;
         var life = NewLife(system, services.GetService<ISplitBrainResolver>(), rehearsed, log);
@@ -232,15 +248,17 @@ internal sealed class ClusterNode : INodeView
             EndWith(life.Ended.Result, host);
             return;
         }
+        await Duties.EnterAsync(life, log, stop).ConfigureAwait(false);
         await rehearsed.ConfigureAwait(false);
         Chat.Start(
             system,
-            HasChatRooms ? await ChatRoomRegion.StartAsync(system, _roomSettings, _roomJournal, NewPlacement(), Chat.Notice).ConfigureAwait(false) : null,
+            HasChatRooms ? await ChatRoomRegion.StartAsync(system, _roomSettings, _roomJournal, NewPlacement(new ShardHomes(Store, Duties.Chronicle)), Chat.Notice).ConfigureAwait(false) : null,
             HasPresence ? await PresenceRegion.StartAsync(system, _roomSettings.Role, _presenceStore, NewPlacement()).ConfigureAwait(false) : null,
             HasConferences ? await ConferenceRegion.StartAsync(system, _roomSettings, _roomJournal, NewPlacement(), Chat.Notice, MediaOf(services)).ConfigureAwait(false) : null);
         Doctor = new Doctor(
             system, life, Store, [ChatRoomRegion.TypeName, PresenceRegion.TypeName, ConferenceRegion.TypeName],
-            members => SettingsExam.OfAkka(system.Settings.Config, members.Count).Concat(SettingsExam.OfDowning(Options.Downing, Rules.Resolver, members)).Append(Backups?.Failure).OfType<string>(), log);
+            members => SettingsExam.OfAkka(system.Settings.Config, members.Count).Concat(SettingsExam.OfDowning(Options.Downing, Rules.Resolver, members))
+                .Append(Backups?.Failure).Concat(Duties.Warnings).OfType<string>(), log);
         await Doctor.StartAsync(Times.ExaminedEvery).ConfigureAwait(false);
         if (HasChatRooms) Files.KeepTidy();
         if (HasConferences) Keep(system, services, life);
@@ -248,13 +266,29 @@ internal sealed class ClusterNode : INodeView
         if (_isTriedOut)
         {
             _waitsFor = null;
-            if (!ControllerSetups.IsEmpty && _stopping == 0)
-                Controllers = new ControllerHost(ControllerSetups, life, Store, ControllerTimes, services.GetService<IServiceScopeFactory>(), Environment.FailFast, services.GetService<ILoggerFactory>().CreateLogger<ControllerHost>());
+            if (_stopping == 0) Serve(life, services.GetService<IServiceProvider>(), log, host);
             return;
         }
         var end = new NodeEnd(ExitCodes.Invariant, $"{_waitsFor}, for {TriedOutWithin.TotalSeconds} s", BeginsAnew: true);
         log.Ends(end.Reason);
         EndWith(end, host);
+    }
+
+    private void Serve(NodeLife life, IServiceProvider services, ILogger log, IHostApplicationLifetime? host)
+    {
+        if (!ControllerSetups.IsEmpty)
+        {
+            var scopes = services.GetRequiredService<IServiceScopeFactory>();
+            Controllers = new ControllerHost(ControllerSetups, life, Store, ControllerTimes, scopes, Duties.Chronicle, services.GetRequiredService<ILogger<ControllerHost>>());
+        }
+        Duties.Serve(life, services, Leave, log);
+
+        void Leave(string why)
+        {
+            log.Ends(why);
+            EndWith(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true), host);
+            _ = Task.Run(() => host?.StopApplication()); // The stop waits for whoever has asked for it.
+        }
     }
 
     /// <summary>Clients are let in once a room and presence have answered: the first call takes the longest, and a region that finds no coordinator would answer nobody.</summary>
@@ -286,7 +320,7 @@ internal sealed class ClusterNode : INodeView
     public string? AddressOf(long life) => _life?.Roster.Find(life) is { State: LifeState.In } known ? known.Address : null;
 
     /// <summary>Spreads the shards of one region over the cluster.</summary>
-    public PlacedShards NewPlacement() => new(() => _life?.Roster ?? Roster.Empty, TimeProvider.System);
+    public PlacedShards NewPlacement(ShardHomes? homes = null) => new(() => _life?.Roster ?? Roster.Empty, TimeProvider.System, homes);
 
     /// <summary>This node's own failure detector hears a member.</summary>
     public bool Hears(Life life) => life.State == LifeState.In && _life is { } own && (life.Id == own.Self.Id || own.IsHeard(life));
@@ -311,7 +345,7 @@ internal sealed class ClusterNode : INodeView
         system.RegisterOnTermination(Witnesses.Dispose);
         Rules = DowningRules.Of(Options.Downing, own) with { WitnessesSeen = Witnesses.SeenWithin };
         var place = MeetingPlace.At(Store, Times);
-        var self = ActorCluster.Nodes.Life.Of(_cluster!, Options.Node.Name) with { Url = Options.Node.Clients, Zone = Options.Node.Zone, Capacity = Options.Node.Capacity };
+        var self = ActorCluster.Nodes.Life.Of(_cluster!, Options.Node.Name).With(Options);
         return new NodeLife(system, place, self, new Joining(system, _cluster!, place, self, Rules.Shared(Options.Downing), Secret.Marks, Options, warm), Rules, Times, log);
     }
 
@@ -333,6 +367,7 @@ internal sealed class ClusterNode : INodeView
             await life.DisposeAsync().ConfigureAwait(false);
             await _roomJournal.DisposeAsync().ConfigureAwait(false);
             await _presenceStore.DisposeAsync().ConfigureAwait(false);
+            await Duties.EndAsync().ConfigureAwait(false);
             return Akka.Done.Instance;
         });
     }
@@ -344,7 +379,7 @@ internal sealed class ClusterNode : INodeView
     private void Keep(ActorSystem system, IDependencyResolver services, NodeLife life)
     {
         if (services.GetService<IMediaServer>() is not { } server || server is JanusMediaServer { IsOn: false } || services.GetService<IMediaRooms>() is not { } places) return;
-        var keeper = _media = new MediaKeeper(server, places, Chat, Chat.Tell, life.Self.Id, () => life.Roster.Find(life.Self.Id)?.EmptyBy, services.GetService<ILoggerFactory>().CreateLogger<MediaKeeper>());
+        var keeper = _media = new MediaKeeper(server, places, Chat, Chat.Tell, life.Self.Id, () => life.Roster.Find(life.Self.Id)?.FreeBy, services.GetService<ILoggerFactory>().CreateLogger<MediaKeeper>());
         system.ActorOf(Props.Create(() => new MediaKeeperActor(keeper)), MediaKeeperActor.Name);
         CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseServiceStop, "media-ends", async () =>
         {

@@ -1,6 +1,7 @@
 using ActorCluster.Backups;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
+using ActorCluster.Import;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using Akka.Hosting;
@@ -29,9 +30,13 @@ public static class ClusterNodeExtensions
         ArgumentNullException.ThrowIfNull(section);
         var options = new ClusterOptions();
         defaults?.Invoke(options);
+        var imported = NodeImport.Read(options, section);
+        var unfit = ClusterOptionsBinder.Bind(options, imported.Settings);
         var (unread, ignored) = ClusterOptionsBinder.Bind(options, section);
-        if (unread.AddRange(ClusterOptionsValidator.Faults(options)) is { Length: > 0 } faults) throw new ClusterStartException(string.Join('\n', faults));
-        var node = ClusterNode.Add(akka, options, ignored, section);
+        if (imported.Hosts.Count > 0) options.Node.Name = imported.Settings["Cluster:Node:Name"]; // As the list of hosts spells it.
+        string[] faults = [.. unfit, .. unread, .. NodeImport.Faults(imported, options), .. ClusterOptionsValidator.Faults(options)];
+        if (faults.Length > 0) throw new ClusterStartException(string.Join('\n', faults));
+        var node = ClusterNode.Add(akka, new ClusterNode(options, ignored) { Settings = section, Imported = imported.Keys });
         if (options.Backup.Folder.Length > 0)
         {
             var backups = node.Backups = new BackupController(node.Store, options.Backup, TimeProvider.System);

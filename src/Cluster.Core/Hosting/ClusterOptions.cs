@@ -1,7 +1,13 @@
 using System.Collections.Immutable;
 using ActorCluster.Backups;
+using ActorCluster.Controller;
+using ActorCluster.Hooks;
+using ActorCluster.Import;
+using ActorCluster.Jobs;
 using ActorCluster.Media;
+using ActorCluster.Notifications;
 using ActorCluster.Placement;
+using ActorCluster.Settings;
 
 namespace ActorCluster.Hosting;
 
@@ -42,6 +48,30 @@ public sealed class ClusterOptions
     /// <summary>Backups by schedule.</summary>
     public BackupOptions Backup { get; set; } = new();
 
+    /// <summary>How controllers change their node.</summary>
+    public FailoverOptions Failover { get; set; } = new();
+
+    /// <summary>Where jobs run.</summary>
+    public JobOptions Jobs { get; set; } = new();
+
+    /// <summary>Jobs at set times, by a name of your choice.</summary>
+    public Dictionary<string, ScheduleOptions> Schedules { get; set; } = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Programs that this node runs at its start and stop, and at the controller's.</summary>
+    public HookOptions Hooks { get; set; } = new();
+
+    /// <summary>What this node looks at again and again, by a name of your choice.</summary>
+    public Dictionary<string, CheckerOptions> Checkers { get; set; } = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Mails and webhooks.</summary>
+    public NotifyOptions Notify { get; set; } = new();
+
+    /// <summary>Files of other products.</summary>
+    public ImportOptions Import { get; set; } = new();
+
+    /// <summary>What people call the nodes, by their names; each node announces the first 200 characters of its own.</summary>
+    public Dictionary<string, string> Descriptions { get; set; } = new(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>Bounds.</summary>
     public LimitOptions Limits { get; set; } = new();
 
@@ -71,6 +101,12 @@ public sealed class NodeOptions
 
     /// <summary>URL at which clients reach this node; empty: clients are told of other nodes only.</summary>
     public string Clients { get; set; } = "";
+
+    /// <summary>What it is for, until an operator says otherwise.</summary>
+    public NodeMode Mode { get; set; }
+
+    /// <summary>It announces no address of a local network, for clients or media, and comes last for controllers.</summary>
+    public bool DisableLan { get; set; }
 
     /// <summary>Roles of the node's actor system, separated by commas.</summary>
     public string Roles { get; set; } = "";

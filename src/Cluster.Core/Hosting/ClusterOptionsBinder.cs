@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Reflection;
@@ -21,6 +22,10 @@ internal sealed class ClusterOptionsBinder
         return (binder._faults.ToImmutable(), binder._ignored.ToImmutable());
     }
 
+    /// <summary>The same for whole keys, as <c>Cluster:Node:Name</c>.</summary>
+    public static ImmutableArray<string> Bind(object options, IEnumerable<KeyValuePair<string, string>> values) =>
+        Bind(options, new ConfigurationBuilder().AddInMemoryCollection(values!).Build().GetSection("Cluster")).Faults;
+
     private void Bind(object target, IConfigurationSection section, string prefix)
     {
         var settings = target.GetType().GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.CanWrite).ToList();
@@ -39,24 +44,47 @@ internal sealed class ClusterOptionsBinder
             {
                 _faults.Add($"{child.Path} is no setting; {section.Path} has {string.Join(", ", settings.Select(s => s.Name).Concat(target is ClusterOptions ? [ControllerExtensions.Section] : []).Order(StringComparer.Ordinal))}. Correct the name or remove it.");
             }
-            else if (IsSection(setting.PropertyType))
-            {
-                if (child.Value is { Length: > 0 } && !child.GetChildren().Any()) _faults.Add($"{child.Path} has a value, but is a section: set the keys below it, for example {child.Path}:{Example(setting.PropertyType)}.");
-                else Bind(setting.GetValue(target)!, child, key + ":");
-            }
-            else if (child.GetChildren().Any())
-            {
-                _faults.Add($"{child.Path} is a section here; give it one value, of the kind {Kind(setting.PropertyType)}.");
-            }
-            else if (Read(setting.PropertyType, (child.Value ?? "").Trim()) is { } read)
+            else if (Read(setting.PropertyType, setting.GetValue(target), child, key) is { } read)
             {
                 setting.SetValue(target, read);
             }
-            else
-            {
-                _faults.Add($"{child.Path} is '{child.Value}'; give {Kind(setting.PropertyType)}.");
-            }
         }
+    }
+
+    /// <summary>What a setting is with the section put over it; null where a fault was noted.</summary>
+    private object? Read(Type type, object? present, IConfigurationSection section, string key)
+    {
+        var children = section.GetChildren().ToList();
+        if (type == typeof(IReadOnlyList<string>))
+        {
+            if (children.Count == 0) return string.IsNullOrWhiteSpace(section.Value) ? [] : new[] { section.Value.Trim() };
+            return children.Index().All(c => c.Item.Key == $"{c.Index}") ? children.ConvertAll(c => c.Value ?? "") : Fault($"{section.Path} is a list; number its entries from 0, without a gap.");
+        }
+        if (!IsSection(type))
+        {
+            return children.Count > 0
+                ? Fault($"{section.Path} is a section here; give it one value, of the kind {Kind(type)}.")
+                : Read(type, (section.Value ?? "").Trim()) ?? Fault($"{section.Path} is '{section.Value}'; give {Kind(type)}.");
+        }
+        present ??= Activator.CreateInstance(type)!;
+        if (section.Value is { Length: > 0 } && children.Count == 0)
+            return Fault($"{section.Path} has a value, but is a section: set the keys below it, for example {section.Path}:{(present is IDictionary ? "NAME" : Example(type))}.");
+        if (present is IDictionary named)
+        {
+            foreach (var child in children)
+                if (Read(type.GenericTypeArguments[1], named[child.Key], child, $"{key}:{child.Key}") is { } entry) named[child.Key] = entry;
+        }
+        else
+        {
+            Bind(present, section, key + ":");
+        }
+        return present;
+    }
+
+    private object? Fault(string text)
+    {
+        _faults.Add(text);
+        return null;
     }
 
     private static bool IsSection(Type type) => type.IsClass && type != typeof(string);
@@ -68,7 +96,7 @@ internal sealed class ClusterOptionsBinder
     {
         if (type == typeof(string)) return value;
         // A number is no name of a choice, though the converter would take it for one.
-        if (type.IsEnum) return Enum.GetNames(type).Any(n => n.Equals(value, StringComparison.OrdinalIgnoreCase)) ? Enum.Parse(type, value, ignoreCase: true) : null;
+        if (type.IsEnum) return Array.Find(Enum.GetNames(type), n => n.Equals(string.Concat(value.Split('-', '_', ' ')), StringComparison.OrdinalIgnoreCase)) is { } name ? Enum.Parse(type, name) : null;
         try { return TypeDescriptor.GetConverter(type).ConvertFromInvariantString(value); }
         catch (Exception cause) when (cause is FormatException or OverflowException or ArgumentException or NotSupportedException) { return null; }
     }

@@ -9,7 +9,7 @@ namespace ActorCluster.Hosting;
 internal static class ClusterOptionsValidator
 {
     public static ImmutableArray<string> Faults(ClusterOptions options) =>
-        [.. Node(options), .. Cluster(options), .. Bounds(options), .. DowningOptionsValidator.Faults(options.Downing, options.HostList), .. MediaOptionsValidator.Faults(options.Media)];
+        [.. Node(options), .. Cluster(options), .. Duties(options), .. Bounds(options), .. DowningOptionsValidator.Faults(options.Downing, options.HostList), .. MediaOptionsValidator.Faults(options.Media)];
 
     public static IEnumerable<string> Store(StoreOptions store)
     {
@@ -24,8 +24,10 @@ internal static class ClusterOptionsValidator
     private static IEnumerable<string> Node(ClusterOptions options)
     {
         var node = options.Node;
-        if (node.Name.Length is < 1 or > 64 || !char.IsAsciiLetterOrDigit(node.Name[0]) || node.Name.Any(c => !char.IsAsciiLetterOrDigit(c) && c is not ('-' or '_' or '.')))
-            yield return $"Cluster:Node:Name is '{node.Name}'; give 1 to 64 letters, digits, '-', '_' or '.', the first a letter or digit.";
+        if (!PlainName.Is(node.Name))
+            yield return $"Cluster:Node:Name is '{node.Name}'; {PlainName.Mend}.";
+        if (node.DisableLan && options.Media.IsOn && (options.Media.PublicAddress.Length == 0 || LanAddress.Is(options.Media.PublicAddress)))
+            yield return $"Cluster:Media:PublicAddress is '{options.Media.PublicAddress}', so media would announce a LAN address; give a public one, or set Cluster:Node:DisableLan to false.";
         if (!NodeLink.TryParse(node.Link, out var link))
             yield return $"Cluster:Node:Link is '{node.Link}'; give host:port, for example 10.0.0.1:8091.";
         else if (IPAddress.TryParse(link.Host, out var bound) && (bound.Equals(IPAddress.Any) || bound.Equals(IPAddress.IPv6Any)))
@@ -56,6 +58,14 @@ internal static class ClusterOptionsValidator
         else if (options.Secrets.Any(s => s.Length < 8))
             yield return "Cluster:Secret is shorter than 8 characters; give a long random text, for example the output of: openssl rand -hex 32";
     }
+
+    private static IEnumerable<string> Duties(ClusterOptions options) =>
+    [
+        .. options.Failover.Faults(), .. options.Jobs.Faults(), .. options.Hooks.Faults(), .. options.Notify.Faults(),
+        .. options.Schedules.SelectMany(s => s.Value.Faults(s.Key, TimeProvider.System.GetUtcNow())), .. options.Checkers.SelectMany(c => c.Value.Faults(c.Key)),
+        .. options.Secrets.Intersect(ClusterOptions.Split(options.Notify.Webhook.Secret))
+            .Select(_ => "Cluster:Notify:Webhook:Secret is the cluster's secret, and the receiver would have that; give another one."),
+    ];
 
     private static IEnumerable<string> Bounds(ClusterOptions options)
     {

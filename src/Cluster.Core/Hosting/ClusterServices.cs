@@ -1,9 +1,11 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Controller;
+using ActorCluster.Jobs;
 using ActorCluster.Media;
 using ActorCluster.Media.Janus;
 using ActorCluster.Nodes;
+using ActorCluster.Operating;
 using ActorCluster.Placement;
 using ActorCluster.Presence;
 using Akka.Hosting;
@@ -18,7 +20,7 @@ namespace ActorCluster.Hosting;
 public static class ClusterServices
 {
     /// <summary>
-    /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/> and <see cref="IDrains"/> for the node that <c>AddAkka</c> makes with <see cref="ClusterNodeExtensions.WithClusterNode"/>. The gateway's
+    /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>, <see cref="IJobs"/> and <see cref="IDrains"/> for the node that <c>AddAkka</c> makes with <see cref="ClusterNodeExtensions.WithClusterNode"/>. The gateway's
     /// <c>AddClusterGateway</c> does it too.
     /// </summary>
     /// <remarks>The host then starts its services side by side, so that health checks are answered while the node still waits for the store or for others.</remarks>
@@ -35,6 +37,9 @@ public static class ClusterServices
         services.AddSingleton<IPresence, PresenceClient>();
         services.AddSingleton<IControllers, ControllerClient>();
         services.AddSingleton<IDrains>(provider => new Drains(provider.GetRequiredService<ClusterNode>(), TimeProvider.System));
+        services.AddSingleton<IJobs, JobClient>();
+        services.AddSingleton<Audit>().AddSingleton<Actions>().TryAddSingleton<IOperator, Operator>();
+        services.AddSingleton(provider => provider.GetRequiredService<ClusterNode>().Duties.Meters);
         services.TryAddSingleton<IMediaServer>(MediaServer); // A program may bring its own.
         services.AddSingleton<IMediaRooms>(provider =>
         {

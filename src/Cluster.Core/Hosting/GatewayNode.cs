@@ -4,6 +4,7 @@ using ActorCluster.Controller;
 using ActorCluster.Diagnosis;
 using ActorCluster.Downing;
 using ActorCluster.Nodes;
+using ActorCluster.Settings;
 
 namespace ActorCluster.Hosting;
 
@@ -38,13 +39,17 @@ internal sealed class GatewayNode(ClusterNode node, IControllers controllers) : 
         _ => new NodeReadiness(false, node.IsStopping ? "the node is stopping" : "joining: not up yet"),
     };
 
-    public Affinity Affinity => _options.Affinity;
+    public Affinity Affinity => Live.Options.Affinity;
+
+    public bool IsBackEnd => Live.Options.Modes.GetValueOrDefault(Name) == NodeMode.BackEnd;
 
     public bool IsDraining => node.Life is { } life && life.Roster.Find(life.Self.Id)?.EmptyBy is not null;
 
     public bool IsStranded => node.Life?.IsStranded == true;
 
     private ImmutableArray<Finding> Findings => node.Doctor?.Findings ?? [];
+
+    private LiveSettings Live => node.Life?.Roster.Live ?? LiveSettings.First;
 
     private ImmutableArray<Life> Lives => node.Life?.Roster.Lives ?? [];
 
@@ -56,7 +61,7 @@ internal sealed class GatewayNode(ClusterNode node, IControllers controllers) : 
             [.. Lives.OrderBy(l => l.Place).Select(l => new MemberStatusLine(l.Name, l.Place, StatusOf(l), node.Hears(l), l.Address[(l.Address.LastIndexOf('@') + 1)..], l.Url, l.Why, Sick: false) { EmptyBy = l.EmptyBy })],
             [.. (counts?.Shards ?? []).GroupBy(s => (s.Type, Owner: NameAt(s.Node))).Select(g => new ShardStatusLine(g.Key.Type, g.Key.Owner, g.Sum(s => s.Count))).Where(s => s.Count > 0).OrderBy(s => s.Type, StringComparer.Ordinal).ThenBy(s => s.Owner, StringComparer.Ordinal)],
             [.. controllers.Status], node.WaitsFor is { } waits ? [waits] : [], node.Life?.Decisions ?? [], node.End?.Reason, counts?.Entities ?? 0, 0,
-            node.Witnesses?.Status ?? [], [], new SettingsStatus(1, []), 0, [], 0, (node.Rules.Resolver as OwnResolver)?.Fault)
+            node.Witnesses?.Status ?? [], [], new SettingsStatus(Live.Version, node.Duties.Intake.IsCompleted ? Live.DifferencesTo(LiveOptions.Of(_options)) : []), 0, [], 0, (node.Rules.Resolver as OwnResolver)?.Fault)
         {
             Findings = Findings,
         };

@@ -38,6 +38,9 @@ internal interface IGatewayNode
     /// <summary>An operator wants it empty.</summary>
     bool IsDraining { get; }
 
+    /// <summary>It takes no clients.</summary>
+    bool IsBackEnd { get; }
+
     Affinity Affinity { get; }
 
     /// <summary>What <c>/cluster/status</c> shows.</summary>

@@ -43,6 +43,7 @@ internal sealed class Joining(ActorSystem system, Cluster cluster, MeetingPlace 
             cluster.Join(cluster.SelfAddress);
             return new JoinOutcome();
         }
+        if (roster.Live.Refusal(roster.In.Any()) is { } unobeyed) return new JoinOutcome(End: new NodeEnd(ExitCodes.Refused, unobeyed, BeginsAnew: false));
         switch (JoinStep.WithoutVoters(roster, self, options.Downing.Role, options.HostList) ?? JoinStep.Next(roster, self, settings, secretMarks, watch, _greetings.DoesAnswer))
         {
             case JoinStep.Refuse(var why):

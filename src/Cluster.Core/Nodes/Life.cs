@@ -1,4 +1,7 @@
 using System.Security.Cryptography;
+using ActorCluster.Events;
+using ActorCluster.Hosting;
+using ActorCluster.Settings;
 using Akka.Cluster;
 
 namespace ActorCluster.Nodes;
@@ -22,6 +25,9 @@ internal enum LifeState
 /// <summary>One start of a node, as its row in the store has it. A verdict on one never touches the next.</summary>
 internal sealed record Life
 {
+    /// <summary>Among its <see cref="Roles"/>, and no role of its actor system: it has <c>Cluster:Node:DisableLan</c>.</summary>
+    public const string NoLan = "no-lan";
+
     /// <summary>Random, and the number of the lock that ends with its process.</summary>
     public required long Id { get; init; }
 
@@ -60,6 +66,12 @@ internal sealed record Life
     /// <summary>An operator wants it without rooms by then; null: nobody does.</summary>
     public DateTimeOffset? EmptyBy { get; init; }
 
+    /// <summary>By the cluster's settings.</summary>
+    public NodeMode Mode { get; init; }
+
+    /// <summary>By when it should carry nothing, since it drains or is a front end; null: it takes its share.</summary>
+    public DateTimeOffset? FreeBy => Mode == NodeMode.FrontEnd ? DateTimeOffset.UnixEpoch : EmptyBy;
+
     /// <summary>Why it is out; empty before.</summary>
     public string Why { get; init; } = "";
 
@@ -73,6 +85,16 @@ internal sealed record Life
         Address = cluster.SelfAddress.ToString(),
         Uid = cluster.SelfUniqueAddress.Uid,
         Roles = string.Join(',', cluster.SelfRoles.Order(StringComparer.Ordinal)),
+    };
+
+    /// <summary>With what a node announces of itself.</summary>
+    public Life With(ClusterOptions options) => this with
+    {
+        Url = options.Node is { DisableLan: true, Clients.Length: > 0 } && LanAddress.Is(new Uri(options.Node.Clients).IdnHost) ? "" : options.Node.Clients,
+        Description = OneLine.Of(options.Descriptions.GetValueOrDefault(Name, ""), 200),
+        Roles = options.Node.DisableLan ? $"{Roles},{NoLan}".TrimStart(',') : Roles,
+        Zone = options.Node.Zone,
+        Capacity = options.Node.Capacity,
     };
 
     public bool Is(UniqueAddress member) => member.Uid == Uid && member.Address.ToString() == Address;

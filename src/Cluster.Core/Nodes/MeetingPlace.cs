@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using System.Data.Common;
 using ActorCluster.Downing;
+using ActorCluster.Events;
 using ActorCluster.Persistence;
+using ActorCluster.Settings;
 
 namespace ActorCluster.Nodes;
 
@@ -11,9 +13,11 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
 {
     /// <summary>Ended lives that are kept for people to look at. Whoever is not among them reads no row, and knows by that that it is out.</summary>
     private const int EndedKept = 100;
+    private const int SecondsMax = 3;
 
     private readonly SemaphoreSlim _turn = new(1);
     private DbConnection? _connection;
+    private LiveSettings? _live;
     private bool _isClosed;
 
     /// <summary>Changes where a standby has taken the database's place; empty where that cannot be told.</summary>
@@ -40,6 +44,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
         await HoldAsync(connection).ConfigureAwait(false);
         await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
         await RunAsync(connection, transaction, $"DELETE FROM {Lives} WHERE state = 'Out' AND place < (SELECT next_place FROM {Cluster}) - {EndedKept}").ConfigureAwait(false);
+        await Events(connection, transaction).TrimAsync().ConfigureAwait(false);
         await RunAsync(
             connection, transaction,
             $"""
@@ -76,9 +81,10 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     /// <summary>Declares a life out, if this one is not out itself and the reason holds in the store too.</summary>
     /// <param name="life">As it was read last.</param>
     /// <param name="reason">Why.</param>
+    /// <param name="inputs">What this life saw, for people.</param>
     /// <returns>True if it is out now by this call.</returns>
     /// <exception cref="StoreAwayException">The store did not answer; the life may be out.</exception>
-    public Task<bool> DeclareOutAsync(Life life, OutReason reason) => CallAsync(async connection =>
+    public Task<bool> DeclareOutAsync(Life life, OutReason reason, string inputs = "") => CallAsync(async connection =>
     {
         if (reason == OutReason.Dead && life.Address != Self!.Address && !MayProveDeaths(connection)) return false;
         await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
@@ -87,21 +93,22 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
         if (reason == OutReason.Dead && proof is null) return false;
         // It may have gone on while this one waited for its turn.
         if (reason is OutReason.Silent or OutReason.Lost && (await ReadAsync(connection, transaction).ConfigureAwait(false)).Find(life.Id)?.Pulse != life.Pulse) return false;
-        if (!await MarkOutAsync(connection, transaction, life, reason).ConfigureAwait(false)) return false;
+        if (!await MarkOutAsync(connection, transaction, life, reason, inputs).ConfigureAwait(false)) return false;
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
     /// <summary>Declares out all whom this side of a cut does not hear, together: one after the other, each side could lose a part.</summary>
     /// <param name="lives">As they were read last.</param>
+    /// <param name="inputs">What this life saw, for people.</param>
     /// <returns>True if any is out now by this call.</returns>
     /// <exception cref="StoreAwayException">The store did not answer; they may be out.</exception>
-    public Task<bool> CutOffAsync(IReadOnlyCollection<Life> lives) => CallAsync(async connection =>
+    public Task<bool> CutOffAsync(IReadOnlyCollection<Life> lives, string inputs = "") => CallAsync(async connection =>
     {
         await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
         if (!await IsStillAsync(connection, transaction, mustBeIn: true).ConfigureAwait(false)) return false;
         var isAnyOut = false;
-        foreach (var life in lives) isAnyOut |= await MarkOutAsync(connection, transaction, life, OutReason.CutOff).ConfigureAwait(false);
+        foreach (var life in lives) isAnyOut |= await MarkOutAsync(connection, transaction, life, OutReason.CutOff, inputs).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return isAnyOut;
     });
@@ -130,6 +137,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0)
             return (await ReadAsync(connection, transaction).ConfigureAwait(false)).Find(Self.Id) is { State: LifeState.In } entered && entered.Cluster == cluster;
         await RunAsync(connection, transaction, $"UPDATE {Cluster} SET next_place = next_place + 1, secret_mark = @mark", ("mark", secretMark)).ConfigureAwait(false);
+        await Events(connection, transaction).AddAsync(new($"in-{Self.Id}", ClusterEvent.In, Self.Name, $"{Self.Name} is in")).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
@@ -139,6 +147,8 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     public Task LeaveAsync(string why) => CallAsync(async connection =>
     {
         await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
+        if (await IsStillAsync(connection, transaction, mustBeIn: true).ConfigureAwait(false))
+            await Events(connection, transaction).AddAsync(new($"out-{Self!.Id}", ClusterEvent.Out, Self.Name, $"{Self.Name} is out: {why}")).ConfigureAwait(false);
         if (await RunAsync(connection, transaction, $"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state <> 'Out'", ("why", why), ("id", Self!.Id)).ConfigureAwait(false) > 0)
             await RunAsync(connection, transaction, $"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
@@ -210,14 +220,19 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     }
 
     /// <summary>False: it is in another state by now.</summary>
-    private async Task<bool> MarkOutAsync(DbConnection connection, DbTransaction transaction, Life life, OutReason reason)
+    private async Task<bool> MarkOutAsync(DbConnection connection, DbTransaction transaction, Life life, OutReason reason, string inputs)
     {
+        var why = $"{OutReasons.Words(reason)}, says {Self!.Name}";
         if (await RunAsync(
             connection, transaction, $"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state = @state",
-            ("why", $"{OutReasons.Words(reason)}, says {Self!.Name}"), ("id", life.Id), ("state", life.State.ToString())).ConfigureAwait(false) == 0) return false;
+            ("why", why), ("id", life.Id), ("state", life.State.ToString())).ConfigureAwait(false) == 0) return false;
         await RunAsync(connection, transaction, $"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
+        if (life.State == LifeState.In)
+            await Events(connection, transaction).AddAsync(new($"out-{life.Id}", ClusterEvent.Lost, life.Name, $"{life.Name} is lost: {why}") { Inputs = inputs }).ConfigureAwait(false);
         return true;
     }
+
+    private EventTable Events(DbConnection connection, DbTransaction transaction) => new(Store, new StoreSession(connection, transaction, SecondsMax));
 
     /// <summary>Whoever is out decides nothing any more.</summary>
     private async Task<bool> IsStillAsync(DbConnection connection, DbTransaction transaction, bool mustBeIn) =>
@@ -226,15 +241,23 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
 
     private async Task<Roster> ReadAsync(DbConnection connection, DbTransaction? transaction = null)
     {
+        var (roster, version) = await ReadLivesAsync(connection, transaction).ConfigureAwait(false);
+        if (_live?.Version != version) _live = await new SettingTable(Store, new StoreSession(connection, transaction, SecondsMax)).ReadAsync().ConfigureAwait(false);
+        return roster with { Live = _live, Lives = [.. roster.Lives.Select(l => _live.Options.Modes.TryGetValue(l.Name, out var mode) ? l with { Mode = mode } : l)] };
+    }
+
+    private async Task<(Roster Roster, long SettingsVersion)> ReadLivesAsync(DbConnection connection, DbTransaction? transaction)
+    {
         await using var command = Command(connection, transaction, $"""
-            SELECT c.id, c.settings, c.secret_mark, l.id, l.name, l.address, l.uid, l.url, l.description, l.roles, l.zone, l.capacity, l.cluster, l.pulse, l.state, l.place, l.why, d.empty_by
+            SELECT c.id, c.settings, c.secret_mark, l.id, l.name, l.address, l.uid, l.url, l.description, l.roles, l.zone, l.capacity, l.cluster, l.pulse, l.state, l.place, l.why, d.empty_by,
+                coalesce((SELECT version FROM {Store.Table(SettingTable.Name)}), 1)
             FROM {Cluster} c LEFT JOIN {Lives} l ON TRUE LEFT JOIN {Drains} d ON d.life = l.id ORDER BY l.place, l.id
             """, []);
         await using var rows = await command.ExecuteReaderAsync().ConfigureAwait(false);
-        var (roster, lives) = (Roster.Empty, ImmutableArray.CreateBuilder<Life>());
+        var (roster, lives, version) = (Roster.Empty, ImmutableArray.CreateBuilder<Life>(), 0L);
         while (await rows.ReadAsync().ConfigureAwait(false))
         {
-            roster = new Roster(rows.GetString(0), rows.GetString(1), rows.GetString(2), []);
+            (roster, version) = (new Roster(rows.GetString(0), rows.GetString(1), rows.GetString(2), []), rows.GetInt64(18));
             if (rows.IsDBNull(3)) continue;
             lives.Add(new Life
             {
@@ -255,7 +278,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
                 EmptyBy = rows.IsDBNull(17) ? null : DateTimeOffset.FromUnixTimeMilliseconds(rows.GetInt64(17)),
             });
         }
-        return roster with { Lives = lives.ToImmutable() };
+        return (roster with { Lives = lives.ToImmutable() }, version);
     }
 
     private async Task<T> CallAsync<T>(Func<DbConnection, Task<T>> call)
@@ -275,7 +298,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
         catch (Exception cause) when (StoreAwayException.IsCause(cause))
         {
             if (_connection is not null) await _connection.DisposeAsync().ConfigureAwait(false); // Whatever it was in the middle of is undone.
-            _connection = null;
+            (_connection, _live) = (null, null); // A standby may have other settings under the same version.
             throw new StoreAwayException(cause.Message, cause);
         }
         finally

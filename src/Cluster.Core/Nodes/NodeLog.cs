@@ -41,6 +41,15 @@ internal static partial class NodeLog
     [LoggerMessage(EventId = 1013, Message = "{Finding}")]
     public static partial void Found(this ILogger log, LogLevel level, string finding);
 
+    [LoggerMessage(1015, LogLevel.Warning, "{Key} is '{Here}' here, but '{Cluster}' in the cluster, which counts. Change that by: actorcluster settings set")]
+    public static partial void Differs(this ILogger log, string key, string here, string cluster);
+
+    [LoggerMessage(1016, LogLevel.Information, "The imported {Key} becomes {Became}: {Why}")]
+    public static partial void Imported(this ILogger log, string key, string became, string why);
+
+    [LoggerMessage(1017, LogLevel.Error, "Work in the node's background has failed, and begins again")]
+    public static partial void DutyFailed(this ILogger log, Exception cause);
+
     [LoggerMessage(1014, LogLevel.Information, "The node could not be examined this time: {Reason}")]
     public static partial void NotExamined(this ILogger log, string reason);
 }

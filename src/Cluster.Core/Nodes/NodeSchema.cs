@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using ActorCluster.Events;
 using ActorCluster.Persistence;
+using ActorCluster.Settings;
 
 namespace ActorCluster.Nodes;
 
@@ -27,5 +29,6 @@ internal static class NodeSchema
         $"CREATE TABLE IF NOT EXISTS {store.Table("ac_drain")}(life BIGINT PRIMARY KEY, empty_by BIGINT NOT NULL)", // Milliseconds since 1970.
         $"CREATE TABLE IF NOT EXISTS {store.Table("ac_controller_host")}(name TEXT NOT NULL, life BIGINT NOT NULL, PRIMARY KEY(name, life))",
         $"INSERT INTO {store.Table("ac_cluster")} VALUES(1, {Version}, '', '', '', 1) ON CONFLICT DO NOTHING",
+        .. SettingTable.Statements(store), EventTable.Statement(store), HomeTable.Statement(store),
     ];
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorCluster.Settings;
 
 namespace ActorCluster.Nodes;
 
@@ -10,6 +11,9 @@ namespace ActorCluster.Nodes;
 internal sealed record Roster(string Cluster, string Settings, string SecretMark, ImmutableArray<Life> Lives)
 {
     public static readonly Roster Empty = new("", "", "", []);
+
+    /// <summary>What all nodes share, and operators change while they run.</summary>
+    public LiveSettings Live { get; init; } = LiveSettings.First;
 
     /// <summary>Members by the store's word, the oldest first.</summary>
     public IEnumerable<Life> In => Lives.Where(l => l.State == LifeState.In);

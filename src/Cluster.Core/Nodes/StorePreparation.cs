@@ -2,6 +2,8 @@ using System.Data.Common;
 using ActorCluster.ChatRooms;
 using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
+using ActorCluster.Jobs;
+using ActorCluster.Operating;
 using ActorCluster.Persistence;
 using ActorCluster.Persistence.Former;
 using ActorCluster.Placement;
@@ -50,6 +52,7 @@ internal static class StorePreparation
     [
         .. NodeSchema.Statements(store), .. JournalSchema.Statements(store), .. RoomSchema.Statements(store), .. FileStore.Statements(store), .. PresenceStore.Statements(store),
         .. PlacementSchema.Statements(store), .. FindingTable.Statements(store), .. KnownStore.Statements(store), .. TakeOver.Statements(store),
+        .. JobSchema.Statements(store), AuditTable.Statement(store),
     ];
 
     public static async Task MakeSchemaAsync(StoreSession db, StoreAddress store)

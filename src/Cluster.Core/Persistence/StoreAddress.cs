@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace ActorCluster.Persistence;
 
 /// <summary>The one database that a cluster needs.</summary>
@@ -11,6 +13,12 @@ internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, st
 
     /// <summary>The store's own clock as SQL asks it, in milliseconds since 1970.</summary>
     public string NowMs => IsPostgres ? "CAST(extract(epoch FROM statement_timestamp()) * 1000 AS BIGINT)" : "CAST(unixepoch('subsec') * 1000 AS BIGINT)";
+
+    /// <summary>The condition that a column has one of the texts of a <see cref="List"/>.</summary>
+    public string Among(string column, string parameter) => IsPostgres ? $"{column} = ANY(@{parameter})" : $"{column} IN (SELECT value FROM json_each(@{parameter}))";
+
+    /// <summary>Texts as one parameter.</summary>
+    public object List(IEnumerable<string> texts) => IsPostgres ? texts.ToArray() : new JsonArray([.. texts.Select(text => (JsonNode)text)]).ToJsonString();
 
     /// <summary>A table's name as SQL takes it.</summary>
     public string Table(string name) => IsPostgres ? $"\"{Schema.Replace("\"", "\"\"", StringComparison.Ordinal)}\".{name}" : name;

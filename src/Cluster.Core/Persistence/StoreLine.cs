@@ -17,6 +17,8 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
     private StoreSession? _session;
     private bool _isClosed;
 
+    public StoreAddress Store => store;
+
     /// <exception cref="StoreAwayException">The store did not answer.</exception>
     public async Task<T> ReadAsync<T>(Func<StoreSession, Task<T>> call)
     {
@@ -55,6 +57,13 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
         await transaction.CommitAsync().ConfigureAwait(false);
         return result;
     }));
+
+    /// <inheritdoc cref="TransactAsync{T}" />
+    public Task TransactAsync(Func<StoreSession, Task> work) => TransactAsync(async db =>
+    {
+        await work(db).ConfigureAwait(false);
+        return true;
+    });
 
     public async ValueTask DisposeAsync()
     {

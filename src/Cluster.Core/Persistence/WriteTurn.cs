@@ -16,7 +16,8 @@ internal sealed class WriteTurn(StoreAddress store) : IDisposable
     {
         if (store.IsPostgres || !_late.IsCompleted) return;
         var turnstile = _turnstile ??= WriteTurnstile.Of(store);
-        var entered = Task.Run(turnstile.Enter);
+        // Not on the pool, which whoever has the turn needs to end it.
+        var entered = Task.Factory.StartNew(turnstile.Enter, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         _isIn = await Task.WhenAny(entered, Task.Delay(Patience)).ConfigureAwait(false) == entered;
         if (_isIn) await entered.ConfigureAwait(false);
         else _late = GiveBackAsync(turnstile, entered);

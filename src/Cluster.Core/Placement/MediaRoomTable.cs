@@ -1,4 +1,5 @@
 using System.Data.Common;
+using ActorCluster.Events;
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
 
@@ -31,7 +32,15 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
         (await db.ReadAsync(row => new TypicalSize(row.GetInt32(0), row.GetDouble(1), row.GetDouble(2)), $"SELECT conferences, people, units FROM {_series} WHERE series = @series", ("series", series)).ConfigureAwait(false))
         .FirstOrDefault() ?? TypicalSize.Unknown;
 
-    public Task WriteAsync(MediaRoom room, DateTimeOffset now) => db.RunAsync(
+    public async Task WriteAsync(MediaRoom room, DateTimeOffset now)
+    {
+        var homes = new HomeTable(store, db, HomeTable.Conference);
+        await homes.KeepAsync($"SELECT conference FROM {_rooms}").ConfigureAwait(false);
+        await homes.WriteAsync(new Home(room.Conference, room.Node, room.Life, "")).ConfigureAwait(false);
+        await WriteRoomAsync(room, now).ConfigureAwait(false);
+    }
+
+    private Task<int> WriteRoomAsync(MediaRoom room, DateTimeOffset now) => db.RunAsync(
         $"""
         INSERT INTO {_rooms}(conference, node, life, people, announced, reserved, zones, reason, placed_at, present, opened_at, most_people, most)
         VALUES(@conference, @node, @life, @people, @announced, @reserved, @zones, @reason, @now, @present, @opened, @mostPeople, @most)

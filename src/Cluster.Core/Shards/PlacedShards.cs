@@ -9,7 +9,8 @@ namespace ActorCluster.Shards;
 /// <summary>Gives a region's coordinator what <see cref="ShardSpread"/> says. Each node has one, so orders hold wherever the coordinator is.</summary>
 /// <param name="roster">What the store says of the nodes.</param>
 /// <param name="time">For deadlines. Nodes' clocks may differ by seconds.</param>
-internal sealed class PlacedShards(Func<Roster> roster, TimeProvider time) : IActorSystemDependentAllocationStrategy
+/// <param name="homes">For the region of rooms, whose shards operators see and pin.</param>
+internal sealed class PlacedShards(Func<Roster> roster, TimeProvider time, ShardHomes? homes = null) : IActorSystemDependentAllocationStrategy
 {
     private Cluster? _cluster;
     private TimeSpan _every;
@@ -18,21 +19,31 @@ internal sealed class PlacedShards(Func<Roster> roster, TimeProvider time) : IAc
         (_cluster, _every) = (Cluster.Get(system), ClusterShardingSettings.Create(system).TuningParameters.RebalanceInterval);
 
     public Task<IActorRef> AllocateShard(IActorRef requester, string shardId, IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations) =>
-        Task.FromResult(ShardSpread.For(Shares(currentShardAllocations)).Region);
+        Task.FromResult(ShardSpread.For(Shares(currentShardAllocations), shardId).Region);
 
-    public Task<IImmutableSet<string>> Rebalance(IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations, IImmutableSet<string> rebalanceInProgress) =>
-        Task.FromResult<IImmutableSet<string>>(rebalanceInProgress.Count > 0 || !_cluster!.State.Unreachable.IsEmpty // Each region must agree to a move: one that is silent would hold up the room.
+    public Task<IImmutableSet<string>> Rebalance(IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations, IImmutableSet<string> rebalanceInProgress)
+    {
+        homes?.Saw([.. currentShardAllocations.SelectMany(a => LifeOf(a.Key) is { } life ? a.Value.Select(shard => (shard, life)) : [])], roster());
+        return Task.FromResult<IImmutableSet<string>>(rebalanceInProgress.Count > 0 || !_cluster!.State.Unreachable.IsEmpty // Each region must agree to a move: one that is silent would hold up the room.
             ? ImmutableHashSet<string>.Empty
             : ShardSpread.Leaving(Shares(currentShardAllocations), _every, time.GetUtcNow()));
+    }
+
+    /// <summary>Null: it has just come, and the next look at the store finds it.</summary>
+    private Life? LifeOf(IActorRef region)
+    {
+        var address = (region.Path.Address.HasLocalScope ? _cluster!.SelfAddress : region.Path.Address).ToString();
+        return roster().Lives.LastOrDefault(l => l.Address == address);
+    }
 
     private List<ShardShare> Shares(IImmutableDictionary<IActorRef, IImmutableList<string>> allocations)
     {
-        var nodes = roster().Lives.ToLookup(l => l.Address, StringComparer.Ordinal);
+        var pins = (homes is null ? [] : roster().Live.Options.Pins).ToLookup(pin => pin.Value, pin => pin.Key);
         var (shares, gone) = (new List<ShardShare>(), new List<ShardShare>());
         foreach (var (region, shards) in allocations)
         {
-            var node = nodes[(region.Path.Address.HasLocalScope ? _cluster!.SelfAddress : region.Path.Address).ToString()].LastOrDefault(); // Null: it has just come, and the next look at the store finds it.
-            (node is { State: LifeState.Out } ? gone : shares).Add(new ShardShare(region, [.. shards], node?.Capacity ?? 1, node?.EmptyBy));
+            var node = LifeOf(region);
+            (node is { State: LifeState.Out } ? gone : shares).Add(new ShardShare(region, [.. shards], node?.Capacity ?? 1, node?.FreeBy) { Pinned = [.. pins[node?.Name ?? ""]] });
         }
         return shares.Count > 0 ? shares : gone;
     }

@@ -10,10 +10,11 @@ internal static class ShardSpread
 
     /// <summary>Where a shard that has no node goes. Where all drain, one of them keeps serving.</summary>
     /// <param name="shares">One at least.</param>
-    public static ShardShare For(IReadOnlyCollection<ShardShare> shares)
+    /// <param name="shard">Which.</param>
+    public static ShardShare For(IReadOnlyCollection<ShardShare> shares, string shard = "")
     {
         var open = Open(shares);
-        return (open.IsEmpty ? shares : open).MinBy(s => (s.Shards.Length + 1) / s.Capacity)!;
+        return open.FirstOrDefault(s => s.Pinned.Contains(shard)) ?? (open.IsEmpty ? shares : open).MinBy(s => (s.Shards.Length + 1) / s.Capacity)!;
     }
 
     /// <summary>Which shards should leave their nodes now: those of nodes that drain first, by their deadlines, then whatever makes the fullest node emptier.</summary>
@@ -25,14 +26,16 @@ internal static class ShardSpread
         var open = Open(shares);
         if (open.IsEmpty) return [];
         var leaving = shares.Where(s => s.EmptyBy is not null).OrderBy(s => s.EmptyBy).SelectMany(s => s.Shards.Take(PaceOf(s, every, now))).Take(AtOnceMax).ToList();
+        var strayed = open.SelectMany(s => s.Shards.Where(shard => open.Any(other => other != s && other.Pinned.Contains(shard)))).ToList();
+        if (strayed.Count > 0) return [.. leaving.Concat(strayed).Take(AtOnceMax)];
         var counts = open.Select(s => s.Shards.Length).ToArray();
         foreach (var _ in leaving) counts[Emptiest()]++;
-        var taken = new int[open.Length];
+        var free = open.Select(s => new Queue<string>(s.Shards.Except(s.Pinned))).ToArray();
         while (leaving.Count < AtOnceMax)
         {
-            var (from, to) = (Enumerable.Range(0, open.Length).MaxBy(i => counts[i] / open[i].Capacity), Emptiest());
-            if ((counts[to] + 1) / open[to].Capacity >= counts[from] / open[from].Capacity || taken[from] == open[from].Shards.Length) break;
-            leaving.Add(open[from].Shards[taken[from]++]);
+            var (from, to) = (Enumerable.Range(0, open.Length).MaxBy(i => free[i].Count == 0 ? -1 : counts[i] / open[i].Capacity), Emptiest());
+            if ((counts[to] + 1) / open[to].Capacity >= counts[from] / open[from].Capacity || free[from].Count == 0) break;
+            leaving.Add(free[from].Dequeue());
             counts[from]--;
             counts[to]++;
         }

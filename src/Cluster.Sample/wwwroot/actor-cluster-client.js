@@ -64,6 +64,8 @@ export class ClusterClient {
   get node() { return this.#session.node; }
   /** The user's name as the server has it; before the first welcome the option, or null. */
   get user() { return this.#session.user || this.#options.user; }
+  /** The nodes that the server named last, in fail-over order: {name, url, description}. */
+  get servers() { return this.#session.servers ?? []; }
   get clientId() { return this.#session.clientId; }
   get failOvers() { return this.#session.failOvers; }
 

@@ -185,7 +185,10 @@ export class ClientSession {
 
   takeSpread(ms) { if (ms >= 0) this.spreadMs = Math.min(ms, SPREAD_MAX_MS); }
 
-  takeHosts(frame) { this.hosts.replace((frame.hosts ?? []).map(h => h.url).filter(isAddress)); }
+  takeHosts(frame) {
+    if (frame.hosts?.length > 0) this.servers = frame.hosts;
+    this.hosts.replace((frame.hosts ?? []).map(h => h.url).filter(isAddress));
+  }
 
   bye(frame, effects) {
     if (frame.code === 'BadToken' && this.token !== null) {

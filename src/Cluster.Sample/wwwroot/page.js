@@ -95,7 +95,7 @@ export async function connect(options = {}, onConnected = () => {}) {
 function showConnection(client, change) {
   const status = $('connection');
   if (change.state !== 'frameRefused') status.dataset.state = change.state;
-  if (change.state === 'connected') status.replaceChildren(apart(client.user), ` on ${client.node}`);
+  if (change.state === 'connected') status.replaceChildren(apart(client.user), ` on ${client.servers.find(server => server.name === client.node)?.description ?? client.node}`);
   else if (change.state === 'ended') {
     const isSignedOut = ['NoUser', 'OtherUser'].includes(change.code);
     const again = element('a', isSignedOut ? 'sign in again' : 'load the page again');

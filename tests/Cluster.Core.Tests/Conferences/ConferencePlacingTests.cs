@@ -3,6 +3,7 @@ using ActorCluster.Hosting;
 using ActorCluster.Media;
 using ActorCluster.Placement;
 using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Operating;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
 
@@ -57,6 +58,19 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
         var next = await PlacedAsync(node, "lecture", first.Seq);
         Assert.NotEqual(first.Node, next.Node);
         Assert.InRange((next.At - ordered).TotalSeconds, 2.9, 9); // The next regular report is after ten.
+    }
+
+    [Fact]
+    public async Task An_operator_moves_a_conference_and_sees_where_it_was()
+    {
+        var node = (await StartAsync("berlin", "rome"))[0];
+        var first = await BeginAsync(node, "lecture", new());
+        var other = first.Node == "rome" ? "berlin" : "rome";
+
+        await node.DoAsync("move", "conference=lecture", $"to={other}");
+
+        Assert.Equal(other, (await PlacedAsync(node, "lecture", first.Seq)).Node);
+        Assert.Equal([$"lecture {other} {first.Node}"], await node.SeeAsync("conferences", "conference node before"));
     }
 
     private static async Task<ConferenceEntry> BeginAsync(TestNode node, string conference, ConferencePlan plan)

@@ -98,6 +98,17 @@ public sealed class ControllerRuleTests
     public void Numbers_of_terms_rise_also_where_a_standby_lacks_the_last(long token, string timeline, long next) =>
         Assert.Equal(next, new ControllerRow("c", Token: token, Timeline: "00000001").NextToken(timeline));
 
+    [Theory]
+    [InlineData("", "12:00", "Prefer")]
+    [InlineData("22:00-05:00", "03:00", "Prefer")]
+    [InlineData("22 – 5", "05:00", "Wait")]
+    [InlineData("9.30-24:00", "09:29", "Wait")]
+    public void It_is_given_back_within_the_set_hours_alone(string hours, string now, string step)
+    {
+        var sight = Sight("bob", "bob", "runs", null, 0, 600, 600, mayHost: true) with { GivesBack = new FailoverOptions { Hours = hours }.GivesBackAt(TimeOnly.Parse(now, null)) };
+        Assert.Equal(step, $"{ControllerRule.Next(sight, SingletonMode.PreferFirst, s_times)}");
+    }
+
     private static string Next(string self, string row, string? own, double? freeFor = null, double renewedFor = 0, bool mayHost = true) =>
         ControllerRule.Next(Sight(self, row, own, freeFor, renewedFor, 600, 600, mayHost), SingletonMode.Sticky, s_times).ToString();
 

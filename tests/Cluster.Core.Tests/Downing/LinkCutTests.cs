@@ -1,4 +1,7 @@
 using ActorCluster.Tests.Hosting;
+using Akka.Actor;
+using Akka.Remote;
+using Akka.Remote.Transport;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Downing;
@@ -6,6 +9,22 @@ namespace ActorCluster.Tests.Downing;
 public sealed class LinkCutTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+
+    [Fact]
+    public async Task A_connection_that_breaks_is_made_again_and_nobody_goes()
+    {
+        await using var net = new TestNet(output);
+        var nodes = await net.StartInOrderAsync("ann", "bob");
+        await net.JoinRoomsAsync(nodes[0]);
+
+        var remote = (IRemoteActorRefProvider)((ExtendedActorSystem)nodes[0].System).Provider;
+        await remote.Transport.ManagementCommand(new ForceDisassociate(new Address("akka", "collab", "127.0.0.1", nodes[1].Port)));
+        await net.NotedAsync("Disassociated");
+
+        foreach (var node in nodes) await net.SayInRoomsAsync(node);
+        await TestNet.ServeAsync(nodes);
+        Assert.Equal(2, nodes.Sum(n => n.Lives));
+    }
 
     [Fact]
     public async Task Of_three_with_one_cable_cut_one_goes_and_stays_away_until_it_is_mended()

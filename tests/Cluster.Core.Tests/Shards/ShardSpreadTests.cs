@@ -28,6 +28,13 @@ public sealed class ShardSpreadTests
         Assert.Equal(leaving, string.Join(' ', ShardSpread.Leaving(Read(nodes), s_every, s_now).Order()));
 
     [Theory]
+    [InlineData("10 10", 1, "a3", "a3")]
+    [InlineData("10 0!0", 1, "a3", "")]
+    [InlineData("12 10", 0, "a0", "a1")]
+    public void A_pinned_shard_goes_to_its_node_and_stays_unless_that_drains(string nodes, int node, string shard, string leaving) => Assert.Equal(
+        leaving, string.Join(' ', ShardSpread.Leaving([.. Read(nodes).Select((s, i) => i == node ? s with { Pinned = [shard] } : s)], s_every, s_now)));
+
+    [Theory]
     [InlineData("3 2 2", 1)]
     [InlineData("3*2 2", 0)] // It would be at 2, the other at 3.
     [InlineData("0!0 9", 1)]

@@ -31,6 +31,8 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public bool IsStranded { get; set; }
 
+    public bool IsBackEnd { get; set; }
+
     public bool IsDraining { get; set; }
 
     public Affinity Affinity { get; set; }

@@ -1,0 +1,90 @@
+using System.CommandLine;
+using System.Net;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ActorCluster.Hosting;
+using ActorCluster.Import;
+using ActorCluster.Operating;
+
+namespace ActorCluster.Cli;
+
+/// <summary>Asks a running node, with a token in place of the secret.</summary>
+internal sealed class NodeCall(ParseResult given)
+{
+    public static readonly Option<string> Url = new("--url") { Description = "Any node; else ACTORCLUSTER_URL, or http://localhost:8080.", Recursive = true };
+
+    private static readonly Option<string> SecretFile = new("--secret-file") { Description = "Holds the cluster's secret; else Cluster__Secret, or data/secret.", Recursive = true };
+    private static readonly Option<string> Cluster = new("--cluster") { Description = "Id of the cluster that is meant; else the node is asked.", Recursive = true };
+
+    private static readonly HttpClient Http = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false, ConnectTimeout = TimeSpan.FromSeconds(5) })
+    {
+        Timeout = TimeSpan.FromSeconds(30),
+        MaxResponseContentBufferSize = 32 << 20,
+    };
+
+    public static Command WithOptions(Command verb)
+    {
+        foreach (var option in new[] { Url, SecretFile, Cluster }) verb.Add(option);
+        return verb;
+    }
+
+    /// <summary>The name under which the audit log has whoever runs this.</summary>
+    public static string Who => $"{Environment.UserName}@{Environment.MachineName}";
+
+    public async Task<JsonObject> ViewAsync(string view, IEnumerable<KeyValuePair<string, string?>> asked) => await SendAsync(
+        HttpMethod.Get, $"{view}?{string.Join('&', asked.Select(a => $"{a.Key}={Uri.EscapeDataString(a.Value ?? "")}"))}", await TokenAsync().ConfigureAwait(false)).ConfigureAwait(false);
+
+    /// <summary>Prints what came of it; returns the exit code.</summary>
+    public async Task<int> ActAsync(string action, IEnumerable<KeyValuePair<string, string?>> asked)
+    {
+        var body = new JsonObject();
+        foreach (var (name, value) in asked) body[name] = value;
+        var outcome = await SendAsync(HttpMethod.Post, action, await TokenAsync().ConfigureAwait(false), body).ConfigureAwait(false);
+        Output.Of(given).Show(outcome, people => people.Line($"{outcome["reason"]}"));
+        return $"{outcome["done"]}" == "true" ? 0 : 1;
+    }
+
+    private async Task<string> TokenAsync()
+    {
+        var tokens = new ToolToken(ClusterOptions.Split(Secret()) is { IsEmpty: false } secrets ? secrets : throw new RefusalException("the secret is empty."));
+        var cluster = given.GetValue(Cluster) ?? $"{(await SendAsync(HttpMethod.Get, "id", null).ConfigureAwait(false))["cluster"]}";
+        return cluster.All(char.IsAsciiLetterOrDigit) ? tokens.Issue(Who, cluster, TimeProvider.System.GetUtcNow()) : throw new RefusalException("a cluster's id has letters and digits alone.");
+    }
+
+    private string Secret()
+    {
+        if (given.GetValue(SecretFile) is { } named) return ForeignFile.Read(named).Text;
+        if (Environment.GetEnvironmentVariable("Cluster__Secret") is { Length: > 0 } secret) return secret;
+        var usual = Path.Combine(Environment.GetEnvironmentVariable("Cluster__Data") ?? "data", "secret");
+        return File.Exists(usual) ? ForeignFile.Read(usual).Text : throw new RefusalException("the cluster's secret is needed for a token: set Cluster__Secret, or give --secret-file FILE.");
+    }
+
+    private async Task<JsonObject> SendAsync(HttpMethod method, string path, string? token, JsonObject? body = null)
+    {
+        var typed = (given.GetValue(Url) ?? Environment.GetEnvironmentVariable("ACTORCLUSTER_URL") ?? "localhost:8080").Trim();
+        if (!Uri.TryCreate(typed.Contains("://", StringComparison.Ordinal) ? typed : $"http://{typed}", UriKind.Absolute, out var url) || url is not { Scheme: "http" or "https", UserInfo: "" })
+            throw new RefusalException("--url is like http://camserver1:8080.");
+        var node = url.GetLeftPart(UriPartial.Path).TrimEnd('/');
+        using var request = new HttpRequestMessage(method, $"{node}{(url.AbsolutePath.TrimEnd('/').EndsWith("/cluster", StringComparison.Ordinal) ? "" : "/cluster")}/api/{path}");
+        if (token is not null) request.Headers.Authorization = new(ToolToken.Scheme, token);
+        if (body is not null) request.Content = new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
+        try
+        {
+            using var answer = await Http.SendAsync(request).ConfigureAwait(false);
+            var said = Parse(await answer.Content.ReadAsByteArrayAsync().ConfigureAwait(false));
+            if (said is not null && answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.Conflict) return said;
+            throw new RefusalException($"{said?["reason"] ?? $"{node} answers {(int)answer.StatusCode}, and not as a node does. Its program must call MapClusterCentre."}");
+        }
+        catch (Exception cause) when (cause is HttpRequestException or OperationCanceledException)
+        {
+            throw new RefusalException($"{node} does not answer: {cause.GetBaseException().Message.TrimEnd('.')}. {(body is null ? "Name a running node by --url." : "It may have been done.")}");
+        }
+    }
+
+    private static JsonObject? Parse(byte[] body)
+    {
+        try { return JsonNode.Parse(body) as JsonObject; }
+        catch (JsonException) { return null; }
+    }
+}

@@ -1,0 +1,45 @@
+using System.Diagnostics;
+using ActorCluster.Telemetry;
+using Akka.Actor;
+
+namespace ActorCluster.ChatRooms;
+
+/// <summary>Traces calls to a room: at the caller, and, one for each room that gets a traced call, at its owner.</summary>
+internal sealed class CallSpans
+{
+    private readonly Dictionary<(IActorRef Asker, long Number), Activity> _open = [];
+
+    public static async Task<RoomReply> AroundAsync(RoomCall call, Func<RoomCall, Task<RoomReply>> send, Meters? meters)
+    {
+        var (method, began, error) = (call.Command.GetType().Name, Stopwatch.GetTimestamp(), (string?)null);
+        using var span = Spans.OfCall(method, ActivityKind.Client);
+        try
+        {
+            return await send(span is { Recorded: true, Id: { } id } ? call with { Trace = id } : call).ConfigureAwait(false);
+        }
+        catch (HostException failure)
+        {
+            error = $"{failure.Kind}";
+            span?.Fail(error);
+            throw;
+        }
+        finally
+        {
+            meters?.CallEnded(method, error, Stopwatch.GetElapsedTime(began));
+        }
+    }
+
+    public void Begin(IActorRef asker, RoomCall call)
+    {
+        var before = Activity.Current; // An actor goes on with other calls.
+        if (!_open.ContainsKey((asker, call.Number)) && Spans.OfCall(call.Command.GetType().Name, ActivityKind.Server, call.Trace) is { } span) _open[(asker, call.Number)] = span;
+        Activity.Current = before;
+    }
+
+    public void End(IActorRef asker, in RoomAnswer answer)
+    {
+        if (!_open.Remove((asker, answer.Number), out var span)) return;
+        if (answer.Failure is { } failure) span.Fail($"{failure.Kind}");
+        span.Dispose();
+    }
+}

@@ -1,0 +1,55 @@
+using ActorCluster.Hosting;
+
+namespace ActorCluster.Hooks;
+
+/// <summary>What a node does while a checker fails. Each also tells.</summary>
+public enum CheckerDeed
+{
+    /// <summary>An event, and a warning of the doctor.</summary>
+    Tell,
+
+    /// <summary>The node is emptied, unless it is the last; taken back when the checker passes.</summary>
+    Drain,
+
+    /// <summary>The node leaves in good order, and its next life joins when the checker passes.</summary>
+    Leave,
+}
+
+/// <summary>Something that a node looks at again and again: one of <see cref="Process"/>, <see cref="Disk"/>, <see cref="Store"/> and <see cref="Run"/>.</summary>
+public sealed class CheckerOptions
+{
+    /// <summary>Name of a process that must run on this machine.</summary>
+    public string Process { get; set; } = "";
+
+    /// <summary>A folder whose disk must have <see cref="FreeMegabytes"/>.</summary>
+    public string Disk { get; set; } = "";
+
+    /// <summary>For <see cref="Disk"/>.</summary>
+    public long FreeMegabytes { get; set; } = 1_000;
+
+    /// <summary>The store must take a new connection, and answer.</summary>
+    public bool Store { get; set; }
+
+    /// <summary>A program that must end with 0, as those of <see cref="HookOptions"/>.</summary>
+    public IReadOnlyList<string> Run { get; set; } = [];
+
+    /// <summary>Between two looks, 100 ms to 1 day.</summary>
+    public TimeSpan Every { get; set; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>So many looks on end must fail, and later pass, before anything is done; 1 to 100.</summary>
+    public int Times { get; set; } = 3;
+
+    /// <summary>What is done.</summary>
+    public CheckerDeed Does { get; set; }
+
+    internal IEnumerable<string> Faults(string name)
+    {
+        var key = $"Cluster:Checkers:{name}";
+        if (!PlainName.Is(name)) yield return $"{key} has no plain name; {PlainName.Mend}.";
+        if (new[] { Process.Length > 0, Disk.Length > 0, Store, Run.Count > 0 }.Count(isSet => isSet) is var set and not 1)
+            yield return $"{key} has {set} of Process, Disk, Store and Run; give one.";
+        if (Script.Fault($"{key}:Run", Run) is { } fault) yield return fault;
+        if (Every < TimeSpan.FromMilliseconds(100) || Every > TimeSpan.FromDays(1)) yield return $"{key}:Every is {Every}; give 00:00:00.1 to 1.00:00:00.";
+        if (Times is < 1 or > 100) yield return $"{key}:Times is {Times}; give 1 to 100.";
+    }
+}

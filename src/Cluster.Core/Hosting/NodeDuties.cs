@@ -1,0 +1,138 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Controller;
+using ActorCluster.Events;
+using ActorCluster.Hooks;
+using ActorCluster.Jobs;
+using ActorCluster.Nodes;
+using ActorCluster.Notifications;
+using ActorCluster.Persistence;
+using ActorCluster.Settings;
+using ActorCluster.Telemetry;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>What a life of a node runs beside its rooms: jobs, hooks, checkers, notifications. <see cref="ClusterNode"/> calls its steps from the top down.</summary>
+internal sealed class NodeDuties : IController
+{
+    /// <summary>The controller that runs schedules and hooks, and whose node the settings of jobs mean.</summary>
+    public const string ControllerName = "node-controller";
+
+    private static readonly TimeSpan AgainAfter = TimeSpan.FromMilliseconds(50);
+
+    private readonly ClusterNode _node;
+    private readonly ClusterOptions _options;
+    private readonly StoreLine _ledger;
+    private readonly Script _script;
+    private readonly Checkers _checkers;
+    private readonly Notifier? _notifier;
+    private readonly Loops _whileServing = new();
+    private readonly Loops _whileAlive = new();
+    private readonly TaskCompletionSource<JobIntake> _intake = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Lazy<Task> _ended;
+    private NodeHooks? _hooks;
+    private JobWorker? _worker;
+    private volatile JobScheduler? _scheduler;
+
+    public NodeDuties(ClusterNode node)
+    {
+        (_node, _options, Desk, _ledger) = (node, node.Options, new StoreLine(node.Store), new StoreLine(node.Store));
+        (Chronicle, _script) = (new Chronicle(node.Store, Desk), new Script(_options.Node.Name, _options.Hooks.Timeout));
+        _checkers = new Checkers(_options.Node.Name, [.. _options.Checkers.Select(c => new Checker(c.Key, c.Value, _script, node.Store))], Chronicle);
+        if (_options.Notify.IsOn) _notifier = new Notifier(_options.Notify, Desk, TimeProvider.System);
+        _ended = new Lazy<Task>(EndOnceAsync);
+    }
+
+    /// <summary>To be added to before the actor system starts.</summary>
+    public Dictionary<string, Type> JobKinds { get; } = [];
+
+    /// <summary>For what people ask and are told, so that no work waits behind it.</summary>
+    public StoreLine Desk { get; }
+
+    public Chronicle Chronicle { get; }
+
+    public Meters Meters { get; } = new();
+
+    /// <summary>There once the node is in.</summary>
+    public Task<JobIntake> Intake => _intake.Task;
+
+    /// <summary>For the doctor.</summary>
+    public IEnumerable<string?> Warnings =>
+        [.. _checkers.Warnings, .. _notifier?.Warnings ?? [], _worker?.Warning, _node.Life?.Roster.Live.Refusal(isAnybodyIn: true)];
+
+    /// <summary>Behind the program's own.</summary>
+    /// <exception cref="ClusterStartException">A schedule names a job that the program does not have.</exception>
+    public void AddControllers()
+    {
+        foreach (var (name, schedule) in _options.Schedules.Where(s => !JobKinds.ContainsKey(s.Value.Job.ToLowerInvariant())))
+            throw new ClusterStartException($"Cluster:Schedules:{name}:Job is '{schedule.Job}'; give a kind that this program has: {string.Join(", ", JobKinds.Keys.DefaultIfEmpty("none"))}.");
+        if (JobKinds.Count + _options.Hooks.ControllerStart.Count + _options.Hooks.ControllerStop.Count > 0) ControllerExtensions.Add(_node, ControllerName, null, _ => this);
+        if (_notifier is not null) ControllerExtensions.Add(_node, Notifier.Name, null, _ => _notifier, alwaysFailsOver: true);
+    }
+
+    /// <summary>Before the store is asked: the hook may mount it.</summary>
+    /// <exception cref="ClusterStartException">The hook has failed.</exception>
+    public Task StartAsync(ILogger log, CancellationToken stop) => (_hooks = new NodeHooks(_options.Hooks, _script, log)).StartAsync(stop);
+
+    /// <inheritdoc cref="Checkers.PassAsync" />
+    public Task PassCheckersAsync(Action<string> waits, CancellationToken stop) => _checkers.PassAsync(waits, stop);
+
+    /// <summary>The node is in, and has no regions yet: it brings its settings, and gets the cluster's.</summary>
+    public async Task EnterAsync(NodeLife life, ILogger log, CancellationToken stop)
+    {
+        var own = LiveOptions.Of(_options);
+        for (var counts = life.Roster.Live; !life.Ended.IsCompleted && (Brought(counts) != counts || life.Roster.Live.Version < counts.Version);)
+        {
+            try { counts = await Desk.TransactAsync(db => new SettingTable(Desk.Store, db).ChangeAsync(Brought)).ConfigureAwait(false); }
+            catch (StoreAwayException) { } // The life says so.
+            life.Wake();
+            await Task.Delay(AgainAfter, stop).ConfigureAwait(false);
+        }
+        foreach (var difference in life.Roster.Live.DifferencesTo(own)) log.Differs(difference.Key, difference.Here, difference.Cluster);
+        var intake = new JobIntake(_ledger, () => life.Roster, JobKinds.Keys, () => _worker?.Wake());
+        _whileAlive.Start(intake.RunAsync, log);
+        _whileAlive.Start(Chronicle.RunAsync, log);
+        _intake.SetResult(intake);
+
+        LiveSettings Brought(LiveSettings settings) => settings.Joined(life.Roster.Cluster, life.Self.Name, own);
+    }
+
+    /// <summary>The node serves.</summary>
+    public void Serve(NodeLife life, IServiceProvider services, Action<string> leave, ILogger log)
+    {
+        _whileServing.Start(stop => _checkers.RunAsync(life, new Drains(_node, TimeProvider.System), leave, stop), log);
+        if (_notifier is not null) _whileServing.Start(stop => _notifier.WatchStoreAsync(life, IsFirstToTell, Chronicle, stop), log);
+        if (JobKinds.Count > 0) _whileServing.Start((_worker = new JobWorker(life, _ledger, JobKinds, () => RowOf(ControllerName)?.Life ?? 0, services, Meters)).RunAsync, log);
+        Meters.Show("node.serving", "node", "1 while this node is a member and has the store.", () => _node.State == HostState.Serving ? 1 : 0);
+        Meters.Show("node.findings", "finding", "Faults and warnings of the doctor.", () => _node.Doctor?.Findings.Length ?? 0);
+        Meters.Show("members.heard", "node", "Members that this node hears, itself too.", () => life.Roster.In.Count(life.IsHeard));
+        Meters.Show("controllers.held", "controller", "Controllers that run here.", () => _node.Controllers?.Rows.Count(row => row.Life == life.Self.Id) ?? 0);
+        Meters.Show("jobs.queued", "job", "Jobs that wait; told by the controller's node.", () => _scheduler?.Queued ?? 0);
+
+        bool IsFirstToTell() => life.Roster.In.FirstOrDefault(l => RowOf(Notifier.Name)?.Hosts.Contains(l.Id) == true && life.IsHeard(l))?.Id == life.Self.Id;
+    }
+
+    async Task IController.RunAsync(ControllerTerm term, CancellationToken stop)
+    {
+        var scheduler = _scheduler = new JobScheduler(_ledger, _options.Schedules, () => _node.Life!.Roster.Live.Options.Jobs);
+        try { await _hooks!.AroundAsync(term, () => Task.Run(() => scheduler.RunAsync(stop), stop).WaitAsync(stop), stop).ConfigureAwait(false); }
+        finally { _scheduler = null; }
+    }
+
+    /// <summary>Gives back its jobs.</summary>
+    public Task StopServingAsync() => _whileServing.StopAsync();
+
+    /// <summary>The life has ended.</summary>
+    public Task EndAsync() => _ended.Value;
+
+    private async Task EndOnceAsync()
+    {
+        await Task.WhenAll(_whileServing.StopAsync(), _whileAlive.StopAsync()).ConfigureAwait(false);
+        await _ledger.DisposeAsync().ConfigureAwait(false);
+        await Desk.DisposeAsync().ConfigureAwait(false);
+        Meters.Dispose();
+        if (_hooks is not null) await _hooks.StopAsync().ConfigureAwait(false);
+    }
+
+    private ControllerRow? RowOf(string name) => _node.Controllers?.Rows.FirstOrDefault(row => row.Name == name);
+}

@@ -1,0 +1,80 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using ActorCluster.Downing;
+using ActorCluster.Hosting;
+
+namespace ActorCluster.Import;
+
+/// <summary>What became of an entry: keys of ours, or none; and why.</summary>
+internal sealed record ImportedKey(string Key, string Value, string Became, string Why);
+
+/// <summary>A node that a file lists.</summary>
+/// <param name="Name">Of the node.</param>
+/// <param name="Machine">Its host name or address.</param>
+/// <param name="Own">Settings for that node alone.</param>
+internal sealed record ImportedHost(string Name, string Machine, Dictionary<string, string> Own)
+{
+    public bool IsLoopback => Machine.Equals("localhost", StringComparison.OrdinalIgnoreCase) || (IPAddress.TryParse(Machine, out var at) && IPAddress.IsLoopback(at));
+
+    /// <summary>People write a machine with its domain and without.</summary>
+    public static ImportedHost? Find(IReadOnlyList<ImportedHost> hosts, string name)
+    {
+        return Only(h => Same(h.Name, name.Replace(':', '-'))) ?? Only(h => Same(h.Machine, name)) ?? Only(h => Same(Short(h.Machine), Short(name)));
+
+        ImportedHost? Only(Func<ImportedHost, bool> fits) => hosts.Where(fits).DistinctBy(h => h.Name).ToList() is [var one] ? one : null;
+        static bool Same(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
+        static string Short(string host) => IPEndPoint.TryParse(host, out var at) ? $"{at.Address}" : host.Split('.', ':')[0];
+    }
+}
+
+/// <summary>Files of other products as settings of ours.</summary>
+internal sealed partial class Imported
+{
+    public const int HostsMax = 1_000;
+
+    public SortedDictionary<string, string> Settings { get; } = new(StringComparer.Ordinal);
+
+    public List<ImportedKey> Keys { get; } = [];
+
+    public List<ImportedHost> Hosts { get; } = [];
+
+    /// <summary>Which of the hosts the files are of; null where they do not say.</summary>
+    public string? Node { get; set; }
+
+    public bool HasSeveralMachines => Hosts.DistinctBy(h => h.IsLoopback ? "" : h.Machine.ToLowerInvariant()).Skip(1).Any();
+
+    /// <exception cref="ClusterStartException">A file is malformed, or contradicts itself; says where.</exception>
+    public static Imported Of(IReadOnlyList<ForeignFile> files)
+    {
+        var imported = new Imported();
+        var read = files.Select(file => (File: file, Keys: file.IsXml ? XmlKeys.Of(file) : [.. IniKeys.Of(file)])).ToList();
+        foreach (var (empty, _) in read.Where(r => r.Keys.Count == 0))
+            throw empty.Fault(1, 1, $"the file has no {(empty.IsXml ? "Set or Call with a name" : "key=value")}; name the product's file of settings.");
+        new CamServer(imported).Take([.. read.Where(r => !r.File.IsXml).SelectMany(r => r.Keys)]);
+        new Lobster(imported).Take([.. read.Where(r => r.File.IsXml).SelectMany(r => r.Keys)]);
+        return imported;
+    }
+
+    /// <summary>Adds what holds for one node alone: the first of these names that is among the hosts.</summary>
+    /// <exception cref="ClusterStartException">None is.</exception>
+    public void BeNode(params IReadOnlyList<string> names)
+    {
+        if (Hosts.Count == 0) return;
+        var host = names.Select(name => ImportedHost.Find(Hosts, name)).FirstOrDefault(h => h is not null) ?? throw new ClusterStartException(
+            $"This node, '{names[0]}', is none of the imported hosts: {string.Join(", ", Hosts.Select(h => h.Name))}. Set Cluster:Node:Name to one of them, or add it to the file.");
+        Settings["Cluster:Node:Name"] = host.Name;
+        foreach (var (key, value) in Hosts.Where(h => h.Name == host.Name).SelectMany(h => h.Own)) Settings[$"Cluster:{key}"] = value;
+    }
+
+    /// <summary>Notes what an entry became. A setting without a value is named only: each host has its own.</summary>
+    public void Add(ForeignKey key, string why, params IReadOnlyList<(string Key, object? Value)> became)
+    {
+        foreach (var (name, value) in became)
+            if (value is not null) Settings[$"Cluster:{name}"] = OptionValues.Of(value).Single().Value;
+        var shown = became.Count == 0 && Secret().IsMatch($"{key.Name} {key.Value}") ? "(not shown)" : key.Value.Contains("://", StringComparison.Ordinal) ? WitnessAddress.Shown(key.Value) : key.Value;
+        Keys.Add(new ImportedKey(key.Name, shown, string.Join(", ", became.Select(b => $"Cluster:{b.Key}")), why));
+    }
+
+    [GeneratedRegex("pass|pwd|secret|token|key|licen|credential|auth", RegexOptions.IgnoreCase)]
+    private static partial Regex Secret();
+}

@@ -1,0 +1,46 @@
+using System.Xml;
+using System.Xml.Linq;
+
+namespace ActorCluster.Import;
+
+/// <summary>Lobster's form: <c>Set</c> with a value and <c>Call</c> with arguments, each with a name.</summary>
+internal static class XmlKeys
+{
+    private const int DepthMax = 32;
+
+    private static readonly XmlReaderSettings Closed = new() { DtdProcessing = DtdProcessing.Ignore, XmlResolver = null };
+
+    public static List<ForeignKey> Of(ForeignFile file)
+    {
+        var text = file.Text.TrimStart(); // Nothing may stand before a declaration.
+        var skipped = file.Text.AsSpan(0, file.Text.Length - text.Length).Count('\n');
+        try
+        {
+            using (var depths = XmlReader.Create(new StringReader(text), Closed))
+            {
+                while (depths.Read())
+                    if (depths is IXmlLineInfo at && depths.Depth > DepthMax) throw file.Fault(at.LineNumber + skipped, at.LinePosition, $"more than {DepthMax} elements lie in each other.");
+            }
+            using var reader = XmlReader.Create(new StringReader(text), Closed);
+            return [.. Below(XDocument.Load(reader, LoadOptions.SetLineInfo).Root!).Select(Key)];
+        }
+        catch (XmlException broken)
+        {
+            throw file.Fault(Math.Max(1, broken.LineNumber + skipped), Math.Max(1, broken.LinePosition), broken.Message.Split(" Line ")[0]);
+        }
+
+        ForeignKey Key(XElement entry) => new(
+            NameOf(entry)!, [.. entry.DescendantsAndSelf().Where(e => !e.HasElements).Select(e => e.Value.Trim())],
+            file.Place(((IXmlLineInfo)entry).LineNumber + skipped, ((IXmlLineInfo)entry).LinePosition));
+    }
+
+    /// <summary>An entry that only wraps others stands for those; what a node or a service is made of belongs to it.</summary>
+    private static IEnumerable<XElement> Below(XElement parent) => parent.Elements().SelectMany(child =>
+        NameOf(child) is { } name && (name.StartsWith("add", StringComparison.OrdinalIgnoreCase) || !child.Descendants().Any(inner => NameOf(inner) is not null))
+            ? [child]
+            : Below(child));
+
+    private static string? NameOf(XElement element) => element.Name.LocalName.ToLowerInvariant() is "set" or "call"
+        ? element.Attributes().FirstOrDefault(a => a.Name.LocalName.Equals("name", StringComparison.OrdinalIgnoreCase))?.Value.Trim()
+        : null;
+}

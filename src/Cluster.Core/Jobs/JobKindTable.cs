@@ -1,0 +1,35 @@
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Jobs;
+
+/// <summary>Which kinds of jobs there are, who has them, and how long they take.</summary>
+internal sealed class JobKindTable(StoreAddress store, StoreSession db)
+{
+    private readonly string _kinds = store.Table(JobSchema.Kinds);
+    private readonly string _hosts = store.Table(JobSchema.Hosts);
+
+    /// <summary>From now on a life has these, and no others.</summary>
+    public Task OfferAsync(long life, IEnumerable<string> kinds) => db.RunAllAsync(
+    [
+        new($"DELETE FROM {_hosts} WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')", ("life", life)),
+        .. kinds.Order(StringComparer.Ordinal).SelectMany(kind => new StoreStatement[]
+        {
+            new($"INSERT INTO {_kinds} VALUES(@kind, 0) ON CONFLICT DO NOTHING", ("kind", kind)),
+            new($"INSERT INTO {_hosts} VALUES(@kind, @life)", ("kind", kind), ("life", life)),
+        }),
+    ]);
+
+    public async Task<List<JobKind>> ReadAsync(Roster roster)
+    {
+        var takers = roster.In.Where(l => l.FreeBy is null).Select(l => l.Id).ToHashSet();
+        var rows = await db.ReadAsync(
+            row => (Kind: row.GetString(0), Mean: row.GetDouble(1), Life: row.GetInt64(2)),
+            $"SELECT k.kind, mean_ms, coalesce(life, 0) FROM {_kinds} k LEFT JOIN {_hosts} h ON h.kind = k.kind ORDER BY k.kind").ConfigureAwait(false);
+        return [.. rows.GroupBy(r => (r.Kind, r.Mean), r => r.Life).Select(kind => new JobKind(kind.Key.Kind, kind.Key.Mean, [.. kind.Where(takers.Contains)]))];
+    }
+
+    /// <summary>The newest time counts for a fifth of the average.</summary>
+    public Task<int> TookAsync(string kind, double ms) =>
+        db.RunAsync($"UPDATE {_kinds} SET mean_ms = CASE WHEN mean_ms = 0 THEN @ms ELSE 0.8 * mean_ms + 0.2 * @ms END WHERE kind = @kind", ("ms", ms), ("kind", kind));
+}

@@ -1,0 +1,103 @@
+using System.Data.Common;
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Jobs;
+
+/// <summary>A job that is to be queued; without a due time it is due now.</summary>
+internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace = "", DateTimeOffset? DueAt = null);
+
+/// <summary>A job that a life has taken.</summary>
+internal sealed record TakenJob(string Kind, JobRun Run, int Failures, string Trace);
+
+/// <summary>An attempt that runs, by the ledger's word.</summary>
+internal sealed record HeldJob(Guid Id, int Attempt, long Life, bool IsMember, double Progress);
+
+/// <summary>The rows of jobs. Only the life and attempt that a row names can end it, so a job is done once by record.</summary>
+internal sealed class JobLedger(StoreAddress store, StoreSession db)
+{
+    /// <summary>A job that so many nodes have died with is taken for the cause.</summary>
+    public const int LossesMax = 10;
+
+    private const string Columns = "id, kind, state, node, attempt, progress, due, since";
+    private const string OfAttempt = "id = @id AND attempt = @attempt AND life = @life AND state || '' = 'Running'"; // Not by the index of states.
+
+    private readonly string _jobs = store.Table(JobSchema.Jobs);
+    private readonly string _members = $"(SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')";
+
+    private string Due => $"FROM {_jobs} WHERE state = 'Queued' AND since <= {store.NowMs} AND {store.Among("kind", "kinds")} ORDER BY since";
+
+    public Task AddAsync(IEnumerable<NewJob> jobs) => db.RunAllAsync(jobs.Select(job => new StoreStatement(
+        $"""
+        INSERT INTO {_jobs}(id, kind, state, since, due, trace, input)
+        VALUES(@id, @kind, 'Queued', {store.NowMs}, coalesce(nullif(@due, 0), {store.NowMs}), @trace, @input) ON CONFLICT DO NOTHING
+        """,
+        ("id", $"{job.Id}"), ("kind", job.Kind), ("due", job.DueAt?.ToUnixTimeMilliseconds() ?? 0), ("trace", job.Trace), ("input", job.Input))));
+
+    public async Task<bool> IsAnyDueAsync(IEnumerable<string> kinds) =>
+        (await db.ReadAsync(_ => true, $"SELECT 1 {Due} LIMIT 1", ("kinds", store.List(kinds))).ConfigureAwait(false)).Count > 0;
+
+    /// <summary>The oldest that are due; none for a life that is out.</summary>
+    public Task<List<TakenJob>> TakeAsync(Life life, IEnumerable<string> kinds, int most) => db.ReadAsync(
+        row => new TakenJob(
+            row.GetString(1), new JobRun(Guid.Parse(row.GetString(0)), row.GetString(2)) { Attempt = row.GetInt32(3), DueAt = At(row, 4) }, row.GetInt32(5), row.GetString(6)),
+        $"""
+        UPDATE {_jobs} SET state = 'Running', since = {store.NowMs}, life = @life, node = @node, attempt = attempt + 1, progress = 0
+        WHERE {Free($"SELECT id {Due} LIMIT {most}")} AND @life IN {_members} RETURNING id, kind, input, attempt, due, failures, trace
+        """,
+        ("life", life.Id), ("node", life.Name), ("kinds", store.List(kinds)));
+
+    public Task EndAsync(long life, IEnumerable<(Guid Id, int Attempt, JobEnd End)> ended) => db.RunAllAsync(ended.Select(job => new StoreStatement(
+        $"UPDATE {_jobs} SET state = @state, since = {Since(job.End)}, said = @said, failures = failures + @failed, progress = @progress WHERE {OfAttempt}",
+        ("state", $"{job.End.State}"), ("said", job.End.Text), ("failed", job.End.IsFailure ? 1 : 0), ("progress", job.End.State == JobState.Done ? 1.0 : 0.0),
+        ("id", $"{job.Id}"), ("attempt", job.Attempt), ("life", life))));
+
+    public Task NoteProgressAsync(long life, IEnumerable<JobRun> runs) => db.RunAllAsync(runs.Select(run => new StoreStatement(
+        $"UPDATE {_jobs} SET progress = @progress WHERE {OfAttempt}", ("progress", run.Progress), ("id", $"{run.Id}"), ("attempt", run.Attempt), ("life", life))));
+
+    public Task<List<HeldJob>> HeldAsync() => db.ReadAsync(
+        row => new HeldJob(Guid.Parse(row.GetString(0)), row.GetInt32(1), row.GetInt64(2), row.GetBoolean(3), row.GetDouble(4)),
+        $"SELECT id, attempt, life, life IN {_members}, progress FROM {_jobs} WHERE state = 'Running'");
+
+    /// <summary>Jobs of lives that are out get their old place in the queue.</summary>
+    public Task<int> FreeLostAsync() => db.RunAsync($"""
+        UPDATE {_jobs} SET losses = losses + 1, said = 'Its node was lost, ' || (losses + 1) || ' of {LossesMax} times.',
+            state = CASE WHEN losses + 1 < {LossesMax} THEN 'Queued' ELSE 'Failed' END, since = CASE WHEN losses + 1 < {LossesMax} THEN due ELSE {store.NowMs} END
+        WHERE {Free($"SELECT id FROM {_jobs} WHERE state = 'Running' AND life NOT IN {_members}")}
+        """);
+
+    public async Task<bool> CancelAsync(Guid id) => await db.RunAsync(
+        $"UPDATE {_jobs} SET state = 'Cancelled', since = {store.NowMs} WHERE id = @id AND state IN ('Queued', 'Running')", ("id", $"{id}")).ConfigureAwait(false) > 0;
+
+    public async Task<bool> RetryAsync(Guid id) => await db.RunAsync(
+        $"UPDATE {_jobs} SET state = 'Queued', since = {store.NowMs}, failures = 0, losses = 0 WHERE id = @id AND state IN ('Failed', 'Cancelled')",
+        ("id", $"{id}")).ConfigureAwait(false) > 0;
+
+    public async Task<Job?> FindAsync(Guid id) =>
+        (await db.ReadAsync(Read, $"SELECT {Columns}, said FROM {_jobs} WHERE id = @id", ("id", $"{id}")).ConfigureAwait(false)).FirstOrDefault();
+
+    /// <summary>With the beginnings of their results.</summary>
+    public Task<List<Job>> NewestAsync(JobState state, int most) =>
+        db.ReadAsync(Read, $"SELECT {Columns}, substr(said, 1, 200) FROM {_jobs} WHERE state = '{state}' ORDER BY since DESC LIMIT {most}");
+
+    public Task<long> CountAsync(JobState state) => db.CountAsync($"SELECT count(*) FROM {_jobs} WHERE state = '{state}'");
+
+    /// <summary>Lets go of some beyond the newest; returns how many.</summary>
+    public Task<int> TrimAsync(JobState state, int keep, int most) => db.RunAsync(
+        $"DELETE FROM {_jobs} WHERE state || '' = '{state}' AND id IN (SELECT id FROM {_jobs} WHERE state = '{state}' ORDER BY since DESC LIMIT {most} OFFSET {keep})");
+
+    /// <summary>Of those ids, the ones that no other node is changing.</summary>
+    private string Free(string ids) => store.IsPostgres ? $"id = ANY(ARRAY({ids} FOR UPDATE SKIP LOCKED))" : $"id IN ({ids})";
+
+    private string Since(JobEnd end) => end == JobEnd.GivenBack ? "due" : $"{store.NowMs} + {(long)end.Pause.TotalMilliseconds}";
+
+    private static Job Read(DbDataReader row)
+    {
+        var (state, said) = (Enum.Parse<JobState>(row.GetString(2)), row.GetString(8));
+        return new Job(
+            Guid.Parse(row.GetString(0)), row.GetString(1), state, row.GetString(3), row.GetInt32(4), row.GetDouble(5), At(row, 6), At(row, 7),
+            state == JobState.Done ? said : "", state == JobState.Done ? "" : said);
+    }
+
+    private static DateTimeOffset At(DbDataReader row, int column) => DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(column));
+}

@@ -1,0 +1,32 @@
+using ActorCluster.Hosting;
+
+namespace ActorCluster.Jobs;
+
+/// <summary>A job that is queued at set times, once for each. Give it to every node that may run the controller.</summary>
+public sealed class ScheduleOptions
+{
+    /// <summary>Its kind.</summary>
+    public string Job { get; set; } = "";
+
+    /// <summary>When, as a cron expression of Quartz, which begins with the second: <c>0 0 3 * * ?</c>.</summary>
+    public string Cron { get; set; } = "";
+
+    /// <summary>Time zone, as <c>Asia/Tokyo</c>.</summary>
+    public string Zone { get; set; } = "UTC";
+
+    /// <summary>What each job gets.</summary>
+    public string Input { get; set; } = "";
+
+    /// <summary>Times that passed while no controller ran are made up for if they are no older than this; 1 minute to 366 days.</summary>
+    public TimeSpan CatchUp { get; set; } = TimeSpan.FromDays(1);
+
+    internal IEnumerable<string> Faults(string name, DateTimeOffset now)
+    {
+        var key = $"Cluster:Schedules:{name}";
+        if (!PlainName.Is(name)) yield return $"{key} has no plain name; {PlainName.Mend}.";
+        if (Calendar.Fault(Cron, now) is { } fault) yield return $"{key}:Cron is {fault}";
+        if (!TimeZoneInfo.TryFindSystemTimeZoneById(Zone, out _)) yield return $"{key}:Zone is '{Zone}', which this machine does not know; give one like Asia/Tokyo, or UTC.";
+        if (JobText.Fault(Input) is { } unfit) yield return $"{key}:Input {unfit}";
+        if (CatchUp < TimeSpan.FromMinutes(1) || CatchUp > TimeSpan.FromDays(366)) yield return $"{key}:CatchUp is {CatchUp}; give 00:01:00 to 366.00:00:00.";
+    }
+}

@@ -1,0 +1,49 @@
+using ActorCluster.Events;
+using MailKit.Net.Smtp;
+using MailKit.Security;
+using MimeKit;
+
+namespace ActorCluster.Notifications;
+
+/// <summary>Plain text alone, so nothing in a name is obeyed.</summary>
+internal sealed class MailChannel(MailOptions options) : IChannel
+{
+    public string Name => nameof(NotifyOptions.Mail);
+
+    public int Bit => 1;
+
+    public string Events => options.Events;
+
+    public async Task SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel)
+    {
+        using var mail = new MimeMessage
+        {
+            MessageId = $"{id}@actorcluster",
+            Subject = $"[ActorCluster] {OneLine.Of(events[0].Text, 100)}{(events.Count > 1 ? $" (and {events.Count - 1} more)" : "")}",
+            Body = new TextPart("plain") { Text = string.Concat(events.Select(e => $"{e.At:u}  {e.Kind}  {OneLine.Of(e.Text)}\n")) },
+        };
+        mail.Headers.Add("Auto-Submitted", "auto-generated");
+        mail.To.AddRange(options.Receivers.Select(MailboxAddress.Parse));
+        mail.From.Add(options.From.Length > 0 ? MailboxAddress.Parse(options.From) : mail.To[0]);
+
+        var server = options.ServerUrl!;
+        var safety = server.Scheme == "smtps" ? SecureSocketOptions.SslOnConnect
+            : server.IsLoopback ? SecureSocketOptions.None
+            : options.User.Length > 0 ? SecureSocketOptions.StartTls
+            : SecureSocketOptions.StartTlsWhenAvailable;
+        using var client = new Client();
+        await client.ConnectAsync(server.IdnHost, Math.Max(0, server.Port), safety, cancel).ConfigureAwait(false);
+        if (options.User.Length > 0) await client.AuthenticateAsync(options.User, options.Password, cancel).ConfigureAwait(false);
+        await client.SendAsync(mail, cancel).ConfigureAwait(false);
+        await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(false);
+    }
+
+    private sealed class Client : SmtpClient
+    {
+        /// <summary>A colleague who has left must not keep the mail from all others. Where nobody is accepted, it fails.</summary>
+        protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
+        {
+            if ((int)response.StatusCode < 500) base.OnRecipientNotAccepted(message, mailbox, response);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Security.Cryptography;
+using System.Text;
+using ActorCluster.Controller;
+using ActorCluster.Events;
+using ActorCluster.Hosting;
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Notifications;
+
+/// <summary>Tells operators of events. The store knows what was told, so a message is repeated only where its sender died before it could say so.</summary>
+internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvider time) : IController
+{
+    public const string Name = "notifications";
+
+    private const int MessageMax = 200;
+
+    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SentWithin = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WorthTellingFor = TimeSpan.FromDays(7);
+
+    private readonly ConcurrentDictionary<string, string> _failures = new();
+    private readonly List<IChannel> _channels =
+    [
+        .. options.Mail.To.Length > 0 ? [new MailChannel(options.Mail)] : Array.Empty<IChannel>(),
+        .. options.Webhook.Url.Length > 0 ? [new WebhookChannel(options.Webhook, time)] : Array.Empty<IChannel>(),
+    ];
+
+    /// <summary>For the doctor.</summary>
+    public IEnumerable<string> Warnings => _failures.Select(f => $"Cluster:Notify:{f.Key} fails, and is tried every {options.Pause}: {f.Value}");
+
+    public async Task RunAsync(ControllerTerm term, CancellationToken stop)
+    {
+        using var over = stop.Register(_failures.Clear);
+        await Task.WhenAll(_channels.Select(channel => Task.Run(() => TellAsync(channel, stop), stop))).WaitAsync(stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Runs on every node: without the store there is no controller, and no place for the event.</summary>
+    /// <param name="life">Of this node.</param>
+    /// <param name="isFirst">No node that could tell, and that this one hears, is older.</param>
+    /// <param name="chronicle">Told when the store is back.</param>
+    /// <param name="stop">Ends it.</param>
+    public async Task WatchStoreAsync(NodeLife life, Func<bool> isFirst, Chronicle chronicle, CancellationToken stop)
+    {
+        var node = life.Self.Name;
+        for (; ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
+        {
+            var since = life.ReadAt;
+            if (life.StoreFault is not { } fault || Stopwatch.GetElapsedTime(since) < options.Gather || !isFirst()) continue;
+            var away = ClusterEvent.New(ClusterEvent.Store, node, $"The store does not answer {node}: {OneLine.Of(fault)}") with { At = time.GetUtcNow() };
+            using var back = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            var telling = Task.WhenAll(_channels.Where(c => KindsOf(c).Contains(ClusterEvent.Store)).Select(c => InsistAsync(c, [away], back.Token)));
+            while (life.StoreFault is not null) await Task.Delay(LookEvery, stop).ConfigureAwait(false);
+            await back.CancelAsync().ConfigureAwait(false);
+            await telling.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            _failures.Clear();
+            chronicle.Tell(ClusterEvent.New(ClusterEvent.Store, node, $"The store answers {node} again, after {Stopwatch.GetElapsedTime(since).TotalSeconds:0} s"));
+            await Task.Delay(options.Pause, stop).ConfigureAwait(false);
+        }
+    }
+
+    private async Task TellAsync(IChannel channel, CancellationToken stop)
+    {
+        for (List<ClusterEvent> sent = []; ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
+        {
+            try
+            {
+                if (sent.Count == 0)
+                {
+                    if ((await UntoldAsync(channel, 1).ConfigureAwait(false)).Count == 0) continue;
+                    await Task.Delay(options.Gather, stop).ConfigureAwait(false);
+                    sent = await UntoldAsync(channel, MessageMax).ConfigureAwait(false);
+                    if (sent.Count > 0) await InsistAsync(channel, sent, stop).ConfigureAwait(false);
+                }
+                await line.WriteAsync(db => new EventTable(line.Store, db).ToldAsync(channel.Bit, sent)).ConfigureAwait(false);
+                sent = [];
+                await Task.Delay(options.Pause, stop).ConfigureAwait(false);
+            }
+            catch (StoreAwayException)
+            {
+                // What was sent is noted by the next round.
+            }
+        }
+    }
+
+    private async Task InsistAsync(IChannel channel, List<ClusterEvent> events, CancellationToken stop)
+    {
+        var id = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', events.Select(e => e.Id)))), 0, 16);
+        for (; time.GetUtcNow() - events[^1].At < WorthTellingFor; await Task.Delay(options.Pause, stop).ConfigureAwait(false))
+        {
+            using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            limit.CancelAfter(SentWithin);
+            try
+            {
+                await channel.SendAsync(id, events, limit.Token).ConfigureAwait(false);
+                _failures.TryRemove(channel.Name, out _);
+                return;
+            }
+            catch (Exception cause) when (!stop.IsCancellationRequested)
+            {
+                _failures[channel.Name] = limit.IsCancellationRequested ? $"no answer within {SentWithin}" : OneLine.Of(cause.Message, 200);
+            }
+        }
+    }
+
+    private Task<List<ClusterEvent>> UntoldAsync(IChannel channel, int most) =>
+        line.ReadAsync(db => new EventTable(line.Store, db).UntoldAsync(channel.Bit, KindsOf(channel), WorthTellingFor, most));
+
+    private static IEnumerable<string> KindsOf(IChannel channel) => ClusterOptions.Split(channel.Events.ToLowerInvariant());
+}

@@ -1,0 +1,92 @@
+using System.Net.Mail;
+using ActorCluster.Downing;
+using ActorCluster.Events;
+using ActorCluster.Hosting;
+
+namespace ActorCluster.Notifications;
+
+/// <summary>Who is told what happens to the cluster. Give it to every node: one at a time tells.</summary>
+public sealed class NotifyOptions
+{
+    /// <summary>By mail.</summary>
+    public MailOptions Mail { get; set; } = new();
+
+    /// <summary>By a POST.</summary>
+    public WebhookOptions Webhook { get; set; } = new();
+
+    /// <summary>How long the first event waits for others that go with it, and a store may be away untold; up to 1 hour.</summary>
+    public TimeSpan Gather { get; set; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>From one message, or one try, to the next; 1 s to 1 hour.</summary>
+    public TimeSpan Pause { get; set; } = TimeSpan.FromMinutes(1);
+
+    internal bool IsOn => Mail.To.Length + Webhook.Url.Length > 0;
+
+    internal IEnumerable<string> Faults() => Mail.Faults().Concat(Webhook.Faults()).Concat(Own()).Select(fault => $"Cluster:Notify:{fault}");
+
+    private IEnumerable<string> Own()
+    {
+        if (Gather < TimeSpan.Zero || Gather > TimeSpan.FromHours(1)) yield return $"Gather is {Gather}; give 00:00:00 to 01:00:00.";
+        if (Pause < TimeSpan.FromSeconds(1) || Pause > TimeSpan.FromHours(1)) yield return $"Pause is {Pause}; give 00:00:01 to 01:00:00.";
+        foreach (var (key, events) in new[] { (nameof(Mail), Mail.Events), (nameof(Webhook), Webhook.Events) })
+            if (ClusterOptions.Split(events.ToLowerInvariant()).Except(ClusterEvent.Kinds).Any()) yield return $"{key}:Events is '{events}'; give some of {string.Join(", ", ClusterEvent.Kinds)}.";
+    }
+}
+
+/// <summary>Notifications as plain mails.</summary>
+public sealed class MailOptions
+{
+    /// <summary>Addresses, separated by commas; empty, the default: no mails.</summary>
+    public string To { get; set; } = "";
+
+    /// <summary>The sender's address; empty: the first of <see cref="To"/>.</summary>
+    public string From { get; set; } = "";
+
+    /// <summary><c>smtp://host:port</c>, with STARTTLS where another machine offers it or gets a password; or <c>smtps://host:port</c>.</summary>
+    public string Server { get; set; } = "smtp://localhost";
+
+    /// <summary>For the server; empty: it asks for none.</summary>
+    public string User { get; set; } = "";
+
+    /// <summary>Of that user.</summary>
+    public string Password { get; set; } = "";
+
+    /// <summary>Which are told, separated by commas; all by default.</summary>
+    public string Events { get; set; } = string.Join(',', ClusterEvent.Kinds);
+
+    internal string[] Receivers => To.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+
+    internal Uri? ServerUrl => Uri.TryCreate(Server.Contains("//", StringComparison.Ordinal) ? Server : $"smtp://{Server}", UriKind.Absolute, out var url) ? url : null;
+
+    internal IEnumerable<string> Faults()
+    {
+        if (To.Length == 0) yield break;
+        if (Receivers.Length == 0 || !Receivers.All(IsAddress)) yield return $"Mail:To is '{OneLine.Of(To)}'; give addresses like ops@example.com, separated by commas.";
+        if (From.Length > 0 && !IsAddress(From)) yield return $"Mail:From is '{OneLine.Of(From)}'; give one address.";
+        if (ServerUrl is not { Scheme: "smtp" or "smtps", UserInfo: "", Host.Length: > 0 })
+            yield return "Mail:Server names no server; give smtp://host:port or smtps://host:port, and User and Password beside it.";
+    }
+
+    private static bool IsAddress(string text) => !text.Any(char.IsControl) && MailAddress.TryCreate(text, out _) && MimeKit.MailboxAddress.TryParse(text, out _);
+}
+
+/// <summary>Notifications as signed JSON.</summary>
+public sealed class WebhookOptions
+{
+    /// <summary>Where to; empty, the default: nowhere.</summary>
+    public string Url { get; set; } = "";
+
+    /// <summary>Key of the signature, 16 characters or more. The receiver has it too, so it must not be the cluster's.</summary>
+    public string Secret { get; set; } = "";
+
+    /// <inheritdoc cref="MailOptions.Events" />
+    public string Events { get; set; } = string.Join(',', ClusterEvent.Kinds);
+
+    internal IEnumerable<string> Faults()
+    {
+        if (Url.Length == 0) yield break;
+        if (!Url.StartsWith("http", StringComparison.OrdinalIgnoreCase) || WitnessAddress.Fault(Url) is not null)
+            yield return "Webhook:Url cannot be used; give an http or https URL that is not link-local, without name and password.";
+        if (Secret.Length < 16) yield return "Webhook:Secret is shorter than 16 characters; give a long random text, for example the output of: openssl rand -hex 32";
+    }
+}

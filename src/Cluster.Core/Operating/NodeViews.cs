@@ -1,0 +1,86 @@
+using System.Text.Json.Nodes;
+using ActorCluster.Controller;
+using ActorCluster.Diagnosis;
+using ActorCluster.Events;
+using ActorCluster.Hosting;
+using ActorCluster.Jobs;
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+using ActorCluster.Placement;
+
+namespace ActorCluster.Operating;
+
+/// <summary>Nodes with what they carry, controllers, and what has moved lately.</summary>
+internal sealed class NodeViews(ClusterNode node, StoreSession db)
+{
+    private const int MovesMax = 20;
+
+    /// <summary>As this node read them last.</summary>
+    public static JsonArray Remembered(ClusterNode node) => Shown.Table(Lives(node), life => Row(node, life, []));
+
+    public async Task<JsonObject> ReadAsync()
+    {
+        var (store, media) = (node.Store, new MediaRoomTable(node.Store, db));
+        var shards = (await new HomeTable(store, db, HomeTable.Shard).ReadAsync().ConfigureAwait(false)).Values;
+        var seats = await new HomeTable(store, db, HomeTable.Controller).ReadAsync().ConfigureAwait(false);
+        var jobs = (await new JobLedger(store, db).HeldAsync().ConfigureAwait(false)).CountBy(job => job.Life).ToDictionary();
+        var findings = await FindingTable.ByLifeAsync(db, store).ConfigureAwait(false);
+        var loads = new PlacementView(
+            [.. await media.NodesAsync().ConfigureAwait(false)], await media.RoomsAsync().ConfigureAwait(false), ZoneLinks.Parse("")!, TimeProvider.System.GetUtcNow());
+        return new()
+        {
+            ["nodes"] = Shown.Table(Lives(node), life =>
+            {
+                var row = Row(node, life, life.Id == node.Life!.Self.Id ? node.Doctor?.Findings ?? [] : findings[life.Id]);
+                var isIn = life.State == LifeState.In;
+                row["shards"] = shards.Count(home => isIn && home.Life == life.Id);
+                row["conferences"] = loads.Rooms.Count(room => isIn && room.Life == life.Id);
+                row["mediaLoad"] = loads.Nodes.FirstOrDefault(n => n.Life == life.Id && n.HasRooms) is { } server ? Math.Round(loads.LoadOf(server), 2) : null;
+                row["jobs"] = jobs.GetValueOrDefault(life.Id);
+                return row;
+            }),
+            ["controllers"] = Shown.Table(node.Controllers?.Status() ?? [], status => Row(status, seats.GetValueOrDefault(status.Name))),
+            ["moves"] = Shown.Table(
+                shards.Where(home => home.Before.Length > 0).GroupBy(home => (home.Before, home.Node, home.Why)).OrderByDescending(same => same.Max(h => h.Since)).Take(MovesMax),
+                same => new() { ["at"] = Shown.Time(same.Max(h => h.Since)), ["shards"] = same.Count(), ["from"] = same.Key.Before, ["to"] = same.Key.Node, ["why"] = same.Key.Why }),
+        };
+    }
+
+    /// <summary>Of each name the life that matters most.</summary>
+    private static IEnumerable<Life> Lives(ClusterNode node) => (node.Life?.Roster.Lives ?? [])
+        .OrderByDescending(l => (l.State == LifeState.In, l.State != LifeState.Out, l.Place)).DistinctBy(l => l.Name).OrderBy(l => l.Name, StringComparer.Ordinal);
+
+    private static JsonObject Row(ClusterNode node, Life life, IEnumerable<Finding> findings) => new()
+    {
+        ["name"] = life.Name,
+        ["description"] = life.Description,
+        ["mode"] = $"{life.Mode}",
+        ["health"] = life.State == LifeState.Out ? "out"
+            : life.State != LifeState.In ? "joining"
+            : !node.Hears(life) ? "not heard"
+            : findings.Any(f => f.IsFault) ? "fault"
+            : findings.Any() ? "warning"
+            : "up",
+        ["note"] = life.State == LifeState.Out ? life.Why : string.Join(' ', findings.Select(f => f.Text)),
+        ["zone"] = life.Zone,
+        ["drains"] = life.State != LifeState.In || life.EmptyBy is null ? "" : life.EmptyBy == Drains.ByChecker ? "by a checker" : Shown.Time(life.EmptyBy),
+    };
+
+    private JsonObject Row(SingletonStatus status, Home? home)
+    {
+        var (row, roster) = (node.Controllers!.Rows.FirstOrDefault(r => r.Name == status.Name) ?? new ControllerRow(status.Name), node.Life!.Roster);
+        var runs = roster.Find(row.Life) is { State: LifeState.In };
+        var waits = !runs && node.ControllerSetups.First(s => s.Plan.Name == status.Name).Plan.WaitsForItsNode(row, roster);
+        if (!runs || home?.Life != row.Life) home = null;
+        return new()
+        {
+            ["name"] = status.Name,
+            ["node"] = runs ? row.Node : "",
+            ["term"] = row.Token,
+            ["since"] = Shown.Time(home?.Since),
+            ["before"] = home?.Before ?? "",
+            ["why"] = waits ? $"it waits for {row.Node}, or for a switch: see Cluster:Failover" : home?.Why ?? "",
+            ["next"] = string.Join(", ", status.Succession.Where(name => name != row.Node).Take(3)),
+        };
+    }
+}

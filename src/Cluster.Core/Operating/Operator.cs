@@ -1,0 +1,54 @@
+using System.Reflection;
+using System.Runtime.InteropServices;
+using System.Text.Json.Nodes;
+using ActorCluster.Hosting;
+using ActorCluster.Nodes;
+
+namespace ActorCluster.Operating;
+
+/// <summary><see cref="IOperator"/> over this node.</summary>
+internal sealed class Operator(ClusterNode node, Actions actions, Audit audit) : IOperator
+{
+    private static readonly string[] Overview = ["nodes", "conferences", "jobs", "events", "settings", "audit"];
+
+    public string ClusterId => node.Life?.Roster.Cluster ?? "";
+
+    public async Task<JsonObject> ViewAsync(string view, Asked asked)
+    {
+        var shown = new JsonObject { ["node"] = node.Options.Node.Name };
+        var isAll = view is "overview" or "bundle";
+        try
+        {
+            if ((node.Life is null ? node.WaitsFor ?? "this node starts" : node.Life.StoreFault) is { } fault) throw new StoreAwayException(fault, null);
+            foreach (var part in isAll ? Overview : [view]) Add(await node.Duties.Desk.ReadAsync(db => new Views(node, db, asked).OfAsync(part)).ConfigureAwait(false));
+        }
+        catch (StoreAwayException away) when (isAll || view == "nodes")
+        {
+            Add(new JsonObject { ["storeFault"] = away.Message, ["nodes"] = NodeViews.Remembered(node) }); // It is looked at most when it goes wrong.
+        }
+        if (view != "bundle") return shown;
+        Add(new JsonObject
+        {
+            ["release"] = typeof(Operator).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion,
+            ["runtime"] = $"{RuntimeInformation.FrameworkDescription} on {RuntimeInformation.OSDescription}, {Environment.ProcessorCount} cores",
+            ["residentBytes"] = Environment.WorkingSet,
+            ["clock"] = Shown.Time(TimeProvider.System.GetUtcNow()),
+            ["store"] = StoreLocation.Describe(node.Store),
+            ["configuration"] = Shown.Configuration(node.Options),
+        });
+        // What a job says is the program's, and may be anything.
+        foreach (var job in shown["jobs"]?.AsArray() ?? []) (job!["result"], job["error"]) = ("", "");
+        return shown;
+
+        void Add(JsonObject part)
+        {
+            foreach (var (name, value) in part) shown[name] = value?.DeepClone();
+        }
+    }
+
+    public Task<Outcome> ActAsync(string who, string action, Asked asked)
+    {
+        var (what, act) = actions.Read(action, asked);
+        return audit.RunAsync(who, what, act, outcome => outcome);
+    }
+}

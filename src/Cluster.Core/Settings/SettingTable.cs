@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Settings;
+
+/// <summary>The one row that holds <see cref="LiveSettings"/>.</summary>
+internal sealed class SettingTable(StoreAddress store, StoreSession db)
+{
+    public const string Name = "ac_setting";
+
+    private readonly string _table = store.Table(Name);
+
+    public static IReadOnlyList<string> Statements(StoreAddress store) =>
+    [
+        $"""
+        CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
+            one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, cluster TEXT NOT NULL, configured TEXT NOT NULL, ordered TEXT NOT NULL)
+        """,
+        $"INSERT INTO {store.Table(Name)} VALUES(1, 1, '', '{{}}', '{{}}') ON CONFLICT DO NOTHING",
+    ];
+
+    public Task<LiveSettings> ReadAsync() => ReadAsync("");
+
+    /// <summary>Inside a transaction; returns what counts afterwards.</summary>
+    public async Task<LiveSettings> ChangeAsync(Func<LiveSettings, LiveSettings> change)
+    {
+        var before = await ReadAsync(store.IsPostgres ? "FOR UPDATE" : "").ConfigureAwait(false);
+        var after = change(before);
+        if (after == before) return after;
+        await db.RunAsync(
+            $"UPDATE {_table} SET version = @version, cluster = @cluster, configured = @configured, ordered = @ordered",
+            ("version", after.Version), ("cluster", after.Cluster), ("configured", Text(after.Configured)), ("ordered", Text(after.Set))).ConfigureAwait(false);
+        return after;
+    }
+
+    private async Task<LiveSettings> ReadAsync(string locking) => (await db.ReadAsync(
+        row => new LiveSettings(row.GetInt64(0), row.GetString(1), Parse(row.GetString(2)), Parse(row.GetString(3))),
+        $"SELECT version, cluster, configured, ordered FROM {_table} {locking}").ConfigureAwait(false)).FirstOrDefault() ?? LiveSettings.First;
+
+    private static string Text(ImmutableSortedDictionary<string, string> values) =>
+        new JsonObject(values.Select(v => KeyValuePair.Create(v.Key, (JsonNode?)v.Value))).ToJsonString();
+
+    private static ImmutableSortedDictionary<string, string> Parse(string text) =>
+        LiveSettings.None.SetItems(JsonNode.Parse(text)!.AsObject().Select(v => KeyValuePair.Create(v.Key, $"{v.Value}")));
+}

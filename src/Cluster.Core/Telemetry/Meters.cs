@@ -1,0 +1,39 @@
+using System.Diagnostics.Metrics;
+using ActorCluster.Jobs;
+
+namespace ActorCluster.Telemetry;
+
+/// <summary>The instruments of one life of a node.</summary>
+internal sealed class Meters : IDisposable
+{
+    private readonly Meter _meter = new(Spans.Name);
+    private readonly Histogram<double> _calls;
+    private readonly Histogram<double> _jobs;
+
+    public Meters()
+    {
+        _calls = Seconds("room.call.duration", "From a command to a room until its answer, with repeats.", [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]);
+        _jobs = Seconds("job.duration", "Attempts of jobs, by the state that follows.", [0.01, 0.1, 1, 10, 60, 600, 3_600]);
+    }
+
+    public bool TimesCalls => _calls.Enabled;
+
+    public void CallEnded(string method, string? error, TimeSpan took)
+    {
+        KeyValuePair<string, object?> named = new("rpc.method", $"room/{method}");
+        if (error is null) _calls.Record(took.TotalSeconds, named);
+        else _calls.Record(took.TotalSeconds, named, new("error.type", error));
+    }
+
+    public void JobEnded(string kind, JobState state, TimeSpan took) =>
+        _jobs.Record(took.TotalSeconds, new("actorcluster.job.kind", kind), new("actorcluster.job.state", $"{state}".ToLowerInvariant()));
+
+    /// <summary>A number that is read whenever somebody asks.</summary>
+    public void Show(string name, string counted, string description, Func<long> read) =>
+        _meter.CreateObservableUpDownCounter($"actorcluster.{name}", read, $"{{{counted}}}", description);
+
+    public void Dispose() => _meter.Dispose();
+
+    private Histogram<double> Seconds(string name, string description, double[] bounds) =>
+        _meter.CreateHistogram($"actorcluster.{name}", "s", description, advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = bounds });
+}

@@ -1,0 +1,60 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ActorCluster.ChatRooms;
+using ActorCluster.Jobs;
+using ActorCluster.Nodes;
+using ActorCluster.Operating;
+using Microsoft.AspNetCore.Http;
+
+namespace ActorCluster.Gateway.Centre;
+
+/// <summary>Views and actions over HTTP: 200; 400 it cannot be asked so; 409 it was not done; 503 nobody can tell now.</summary>
+internal static class CentreCalls
+{
+    /// <summary>A job's input at its longest, with each character escaped.</summary>
+    private const int BodyBytesMax = 400_000;
+
+    public static Task ViewAsync(HttpContext context, IOperator cluster) => TryAsync(context, async name =>
+    {
+        var asked = new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
+        await SendAsync(context, StatusCodes.Status200OK, await cluster.ViewAsync(name, asked).ConfigureAwait(false)).ConfigureAwait(false);
+    });
+
+    public static Task ActAsync(HttpContext context, IOperator cluster, string who) => !context.Request.HasJsonContentType()
+        ? AnswerAsync(context, StatusCodes.Status415UnsupportedMediaType, new Outcome(false, "Send the body as application/json."))
+        : TryAsync(context, async name =>
+        {
+            var body = await OperatorRoute.ReadAsync(context, OperatorJson.Default.DictionaryStringJsonElement, BodyBytesMax).ConfigureAwait(false)
+                ?? throw new ArgumentException($"Send an object of JSON, {BodyBytesMax} bytes at most.");
+            var outcome = await cluster.ActAsync(who, name, new Asked(body.ToDictionary(field => field.Key, field => TextOf(field.Value)))).ConfigureAwait(false);
+            await AnswerAsync(context, outcome.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict, outcome).ConfigureAwait(false);
+        });
+
+    public static Task AnswerAsync(HttpContext context, int status, Outcome outcome) => SendAsync(context, status, new() { ["done"] = outcome.Done, ["reason"] = outcome.Reason });
+
+    public static Task SendAsync(HttpContext context, int status, JsonObject answer)
+    {
+        context.Response.StatusCode = status;
+        CentreFiles.Begin(context, "application/json");
+        return context.Response.WriteAsync(answer.ToJsonString());
+    }
+
+    private static string? TextOf(JsonElement value)
+    {
+        try { return value.ValueKind == JsonValueKind.Null ? null : value.ToString(); }
+        catch (InvalidOperationException) { throw new ArgumentException("The body has a value that is no text; send UTF-8."); }
+    }
+
+    private static async Task TryAsync(HttpContext context, Func<string, Task> serve)
+    {
+        try
+        {
+            await serve((string)context.Request.RouteValues["name"]!).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is ArgumentException or StoreAwayException or JobException or HostException)
+        {
+            var status = cause is ArgumentException ? StatusCodes.Status400BadRequest : StatusCodes.Status503ServiceUnavailable;
+            await AnswerAsync(context, status, new Outcome(false, cause is StoreAwayException ? $"The store does not answer: {cause.Message}" : cause.Message)).ConfigureAwait(false);
+        }
+    }
+}

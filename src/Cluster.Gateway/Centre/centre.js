@@ -1,0 +1,128 @@
+// The control centre: what the node pushes, put on the page. Rooms and conferences are asked for a page at a time.
+
+import { DEEDS, isMember } from './centre-actions.js';
+import { element, fill, write } from './centre-table.js';
+
+const PAGED = ['rooms', 'conferences'];
+const SILENT_AFTER_MS = 6000;
+const PAGE_AGAIN_MS = 3000;
+const ANSWER_WITHIN_MS = 30000;
+
+const $ = id => document.getElementById(id);
+const all = selector => [...document.querySelectorAll(selector)];
+const dialog = document.querySelector('dialog');
+
+let overview = { nodes: [] };
+let part = '';
+/** Where each page up to the present one begins. */
+let trail = [''];
+let page = {};
+let pageTurn = 0;
+let pageTimer = 0;
+
+/** The page's own query goes along: a server may know its user by it. */
+const urlOf = (name, query = {}) => `cluster/api/${name}?${new URLSearchParams([...new URLSearchParams(location.search), ...Object.entries(query)])}`;
+
+async function call(url, options) {
+  try {
+    return await (await fetch(url, { ...options, signal: AbortSignal.timeout(ANSWER_WITHIN_MS) })).json();
+  } catch {
+    return { done: false, reason: options ? 'No answer. It may have been done: look before you try again.' : 'No answer.' };
+  }
+}
+
+function listen() {
+  const source = new EventSource(urlOf('live'));
+  let silence = setTimeout(again, SILENT_AFTER_MS);
+  source.onmessage = ({ data }) => {
+    clearTimeout(silence);
+    silence = setTimeout(again, SILENT_AFTER_MS);
+    const news = JSON.parse(data);
+    if (!news) return;
+    overview = { ...overview, storeFault: '', ...news };
+    write($('live'), `Live from ${overview.node}`);
+    write($('alarm'), overview.storeFault && `The store does not answer: ${overview.storeFault} What you see may be old.`);
+    draw();
+  };
+
+  function again() {
+    source.close();
+    write($('live'), 'Not connected');
+    write($('alarm'), 'This node does not answer, or you are signed out. What you see is old. Reload, or open another node.');
+    listen();
+  }
+}
+
+async function loadPage() {
+  const turn = ++pageTurn;
+  clearTimeout(pageTimer);
+  if (!PAGED.includes(part)) return;
+  const answer = document.hidden ? page : await call(urlOf(part, { ...Object.fromEntries(new FormData($('filter'))), after: trail.at(-1) }));
+  if (turn !== pageTurn) return;
+  if (answer.reason) write($('outcome'), answer.reason);
+  else page = answer;
+  draw();
+  pageTimer = setTimeout(loadPage, PAGE_AGAIN_MS);
+}
+
+function draw() {
+  const members = overview.nodes.filter(isMember).map(node => node.name);
+  const unwell = overview.nodes.filter(node => node.health !== 'up').length;
+  write($('summary'), overview.node ? `${overview.nodes.length - unwell} of ${overview.nodes.length} nodes are well` : '');
+  write($('version'), String(overview.version ?? ''));
+  offer($('filter').node, ['', ...members]);
+  $('back').disabled = trail.length === 1;
+  $('further').disabled = !page.next;
+  for (const table of all(`[data-part=${part}] table`)) {
+    const name = table.dataset.rows;
+    const rows = (PAGED.includes(name) ? page : overview)[name];
+    if (rows) fill(table, rows, row => DEEDS[name]?.(row, members) ?? [], ask);
+  }
+}
+
+function offer(select, choices, chosen = select.value) {
+  if (select.length === choices.length && choices.every((choice, i) => select[i].value === choice)) return;
+  select.replaceChildren(...choices.map(choice => new Option(choice || 'any', choice, false, choice === chosen)));
+}
+
+function ask({ label, question, follows = '', action, body, field }) {
+  const input = Object.assign(element(field?.choices ? 'select' : 'input'), { value: field?.value ?? '' });
+  if (field?.choices) offer(input, field.choices, field.value);
+  $('field').replaceChildren(...field ? [field.label, input] : []);
+  for (const [id, text] of Object.entries({ question, follows, yes: label, refusal: '', outcome: '' })) write($(id), text);
+  dialog.onsubmit = async event => {
+    event.preventDefault();
+    $('yes').disabled = true;
+    const sent = JSON.stringify(field ? { ...body, [field.name]: input.value } : body);
+    const { done, reason } = await call(urlOf(action), { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: sent });
+    $('yes').disabled = false;
+    if (done) dialog.close();
+    write($(dialog.open ? 'refusal' : 'outcome'), done ? `Done: ${reason}` : reason);
+  };
+  dialog.showModal();
+}
+
+function turnTo(pages) {
+  [trail, page] = [pages, {}];
+  draw();
+  loadPage();
+}
+
+function show() {
+  const links = all('nav a');
+  const chosen = links.find(link => link.hash === location.hash) ?? links[0];
+  part = chosen.hash.slice(1);
+  for (const link of links) link.ariaCurrent = link === chosen ? 'page' : null;
+  for (const section of all('[data-part]')) section.hidden = !section.dataset.part.includes(part);
+  write($('outcome'), '');
+  turnTo(['']);
+}
+
+$('no').onclick = () => dialog.close();
+$('filter').oninput = () => turnTo(['']);
+$('filter').onsubmit = event => event.preventDefault();
+$('back').onclick = () => turnTo(trail.slice(0, -1));
+$('further').onclick = () => turnTo([...trail, page.next]);
+addEventListener('hashchange', show);
+show();
+listen();

@@ -1,0 +1,34 @@
+using ActorCluster.Controller;
+using ActorCluster.Hosting;
+using ActorCluster.Nodes;
+using ActorCluster.Settings;
+
+namespace ActorCluster.Tests.Controller;
+
+public sealed class ControllerPlanTests
+{
+    /// <summary>Nodes by age; behind a name * is controller mode, ^ a front end, ~ without LAN.</summary>
+    [Theory]
+    [InlineData("a b c", "", "Prefer=c,x", "c a b")]
+    [InlineData("a b c~", "", "Prefer=c,b", "b a c")]
+    [InlineData("a^ b c*", "", "Prefer=a,b", "c b a")]
+    [InlineData("a* b* c", "", "Mode=LastOnline", "b a c")]
+    [InlineData("a b^ c*", "b,a", "Prefer=a", "b a")] // Its own hosts count alone.
+    public void Who_comes_next(string nodes, string hosts, string failover, string succession)
+    {
+        var lives = nodes.Split(' ').Select((node, i) => new Life
+        {
+            Id = i + 1,
+            Place = i,
+            Name = node[..1],
+            Address = "",
+            Uid = 0,
+            State = LifeState.In,
+            Roles = node[^1] == '~' ? Life.NoLan : "",
+            Mode = node[^1] switch { '*' => NodeMode.Controller, '^' => NodeMode.FrontEnd, _ => NodeMode.Worker },
+        });
+        var roster = Roster.Empty with { Lives = [.. lives], Live = LiveSettings.First.Changed([new($"Failover:{failover.Split('=')[0]}", failover.Split('=')[1])]) };
+        var plan = new ControllerPlan("c", ClusterOptions.Split(hosts), SingletonMode.Sticky);
+        Assert.Equal(succession, string.Join(' ', plan.Succession(roster, new ControllerRow("c") { Hosts = [1, 2, 3] }).Select(l => l.Name)));
+    }
+}

@@ -1,0 +1,96 @@
+using System.Diagnostics;
+using ActorCluster.Hooks;
+using ActorCluster.Hosting;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Operating;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Hooks;
+
+public sealed class HookTests(ITestOutputHelper output) : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("actorcluster-hooks-").FullName;
+
+    private string Noted => string.Join(", ", File.ReadAllLines($"{_folder}/notes"));
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public async Task Checkers_empty_a_node_or_have_it_leave_until_they_pass_and_hooks_run_in_order()
+    {
+        await using var net = new TestNet(output)
+        {
+            Settings = (name, options) =>
+            {
+                options.Hooks = new() { NodeStart = Note("starts"), NodeStop = Note("stops"), ControllerStart = Note("leads"), ControllerStop = Note("yields", after: "0.5") };
+                foreach (var deed in new[] { CheckerDeed.Drain, CheckerDeed.Leave })
+                    options.Checkers[$"{deed}"] = new() { Run = ["/usr/bin/test", "!", "-e", $"{_folder}/{name}-{deed}"], Every = TimeSpan.FromSeconds(0.2), Times = 2, Does = deed };
+            },
+        };
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        await TestNet.UntilAsync("ann leads", () => Noted, noted => noted == "ann starts, ann leads1");
+        var bob = (await net.StartInOrderAsync("bob"))[0];
+
+        File.WriteAllText($"{_folder}/ann-Drain", "");
+        await bob.ShowsAsync("nodes", "name drains", "ann by a checker");
+        await bob.ShowsAsync("events", "text", "The checker Drain on ann fails: test has ended with 1");
+        await TestNet.UntilAsync("bob leads", () => Noted, noted => noted.EndsWith("bob starts, ann yields1, bob leads2", StringComparison.Ordinal));
+        File.Delete($"{_folder}/ann-Drain");
+        await TestNet.UntilAsync("ann takes her share", () => !ann.Get<IGatewayNode>().IsDraining);
+
+        File.WriteAllText($"{_folder}/ann-Leave", "");
+        await net.NotedAsync("The start waits: The checker Leave on ann fails");
+        await bob.ServesWithAsync();
+        File.Delete($"{_folder}/ann-Leave");
+        await TestNet.ServeAsync(ann, bob);
+        Assert.EndsWith("bob leads2, ann stops, ann starts", Noted, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_start_whose_hook_hangs_is_refused_and_followed_by_its_stop()
+    {
+        await using var net = new TestNet(output)
+        {
+            Settings = (_, options) => options.Hooks = new() { NodeStart = Note("starts", after: "60"), NodeStop = Note("stops"), Timeout = TimeSpan.FromSeconds(2) },
+        };
+        Assert.Equal(ExitCodes.Refused, await net.Start("ann").Ended);
+        await net.NotedAsync("Cluster:Hooks:NodeStart has failed: sh did not end within");
+        Assert.Equal("ann stops", Noted);
+    }
+
+    [Fact]
+    public async Task A_script_gets_its_arguments_as_they_are_and_none_of_the_nodes_variables()
+    {
+        var script = new Script("ann", TimeSpan.FromSeconds(10));
+        Environment.SetEnvironmentVariable("HOOK_TESTS_SECRET", "x");
+        Assert.Null(await script.RunAsync(Note("$(id); \"a b\" *")));
+        Assert.Equal("ann $(id); \"a b\" *", Noted);
+        Assert.Equal("printenv has ended with 1", await script.RunAsync(["/usr/bin/printenv", "HOOK_TESTS_SECRET"]));
+    }
+
+    [Fact]
+    public async Task Process_disk_and_store_are_looked_at()
+    {
+        using var self = Process.GetCurrentProcess();
+        Assert.Null(await LookAsync(new() { Process = self.ProcessName }));
+        Assert.Equal("no process nobody-has runs", await LookAsync(new() { Process = "nobody-has" }));
+        Assert.Null(await LookAsync(new() { Disk = _folder, FreeMegabytes = 1 }));
+        Assert.EndsWith("MB free", await LookAsync(new() { Disk = _folder, FreeMegabytes = long.MaxValue }), StringComparison.Ordinal);
+        Assert.Contains("unable to open", await LookAsync(new() { Store = true }), StringComparison.Ordinal);
+
+        Task<string?> LookAsync(CheckerOptions options) => NewChecker(options).LookAsync(default);
+    }
+
+    [Theory]
+    [InlineData("xx.xx", "     ")]
+    [InlineData("xxxx..x...", "  !      !")]
+    public void Three_looks_on_end_change_what_a_checker_says(string looks, string changes)
+    {
+        var checker = NewChecker(new());
+        Assert.Equal(changes, string.Concat(looks.Select(look => checker.Saw(look == 'x' ? "bad" : null) ? '!' : ' ')));
+    }
+
+    private Checker NewChecker(CheckerOptions options) => new("c", options, new Script("ann", TimeSpan.FromSeconds(10)), new(false, $"Data Source={_folder}/gone/store.db", ""));
+
+    private string[] Note(string what, string after = "0") => ["/bin/sh", "-c", $"sleep {after}; echo \"$ACTORCLUSTER_NODE $0$ACTORCLUSTER_TERM\" >> {_folder}/notes", what];
+}

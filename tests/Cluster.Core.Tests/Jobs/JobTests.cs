@@ -1,0 +1,163 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using ActorCluster.Hosting;
+using ActorCluster.Jobs;
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Operating;
+using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Shared;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Jobs;
+
+public sealed class SqliteJobTests(ITestOutputHelper output) : JobTests(output, null);
+
+public sealed class PostgresJobTests(ITestOutputHelper output, PostgresServer server)
+    : JobTests(output, $"{server.ConnectionString};Search Path={PostgresServer.NewSchema()}"), IClassFixture<PostgresServer>;
+
+public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAsyncLifetime
+{
+    private const string Kind = "errand";
+
+    private readonly TestNet _net = new(output)
+    {
+        With = akka => akka.WithJob<Errand>(),
+        Settings = (_, options) => options.Store = postgres is null ? options.Store : new() { Postgres = postgres },
+    };
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync() => await _net.DisposeAsync();
+
+    [Fact]
+    public async Task Jobs_go_where_the_settings_say_and_outlive_their_worker()
+    {
+        var nodes = await _net.StartInOrderAsync("ann", "bob");
+        var jobs = nodes[0].Get<IJobs>();
+        await TestNet.UntilAsync<Job>("the controller delegates", () => RunAsync(jobs, "<b>日本"), job => (job.Node, job.Result) == ("bob", $"{job.Id} <b>日本"));
+
+        await nodes.SetAsync("Jobs:ControllerRequestSize=1");
+        var kept = await RunningAsync(jobs, "waits");
+        var delegated = await RunningAsync(jobs, "waits once");
+        Assert.Equal(("ann", "bob"), (kept.Node, delegated.Node));
+
+        await nodes[1].CrashAsync();
+        await jobs.SubmitAsync(Kind, "again", delegated.Id);
+        var done = await EndedAsync(jobs, delegated.Id);
+        Assert.Equal((JobState.Done, "ann", 2, $"{done.Id} waits once"), (done.State, done.Node, done.Attempts, done.Result));
+
+        await nodes[..1].SetAsync("Jobs:AtOnce=1");
+        Assert.Equal((true, false), (await jobs.CancelAsync(kept.Id), await jobs.CancelAsync(done.Id)));
+        Assert.Equal(JobState.Done, (await RunAsync(jobs, "needs its place")).State);
+        await nodes[0].ShowsAsync("jobs", "id state", $"{kept.Id} Cancelled");
+        Assert.Empty(await nodes[0].SeeAsync("rooms", "room", "find=%"));
+    }
+
+    [Fact]
+    public async Task A_job_that_throws_hangs_or_returns_too_much_fails_with_the_cause_and_others_go_on()
+    {
+        var nodes = await _net.StartInOrderAsync("ann");
+        var jobs = nodes[0].Get<IJobs>();
+        await nodes.SetAsync("Jobs:Attempts=2", "Jobs:Timeout=00:00:01");
+
+        var ended = await Task.WhenAll(RunAsync(jobs, "throws twice"), RunAsync(jobs, "hangs"), RunAsync(jobs, "returns 100 MB"));
+        Assert.Equal(["Failed 2 IOException: no  paper", "Failed 2 It did not end within ", "Failed 1 Its result has 5000000"], ended.Select(j => $"{j.State} {j.Attempts} {j.Error[..22]}"));
+        Assert.True(await jobs.RetryAsync(ended[0].Id));
+        Assert.Equal(JobState.Done, (await EndedAsync(jobs, ended[0].Id)).State);
+
+        await Assert.ThrowsAsync<ArgumentException>(() => jobs.SubmitAsync("erand"));
+        await Assert.ThrowsAsync<ArgumentException>(() => jobs.SubmitAsync(Kind, "\0"));
+        await nodes.SetAsync("Jobs:AtOnce=0", "Jobs:QueueMax=1");
+        var waiting = await jobs.SubmitAsync(Kind);
+        Assert.False((await Assert.ThrowsAsync<JobException>(() => jobs.SubmitAsync(Kind))).MayHaveTakenEffect);
+        Assert.Equal(waiting, await jobs.SubmitAsync(Kind, id: waiting));
+    }
+
+    [Fact]
+    public async Task A_trace_goes_on_in_the_room_and_the_job_of_another_node()
+    {
+        var nodes = await _net.StartInOrderAsync("ann", "bob");
+        var spans = new ConcurrentQueue<Activity>();
+        using var root = new Activity("request").Start();
+        using var listener = new ActivityListener
+        {
+            ShouldListenTo = source => source.Name == "ActorCluster",
+            Sample = (ref asked) => asked.Parent.TraceId == root.TraceId ? ActivitySamplingResult.AllDataAndRecorded : ActivitySamplingResult.None,
+            ActivityStopped = span => { if (span.TraceId == root.TraceId) spans.Enqueue(span); },
+        };
+        ActivitySource.AddActivityListener(listener);
+
+        foreach (var node in nodes) await node.Rooms.JoinAsync("raku", node.Name);
+        await RunAsync(nodes[0].Get<IJobs>(), "");
+
+        Assert.Equal(
+            ["room/Join > room/Join", "room/Join > room/Join", "send errand > process errand"],
+            spans.SelectMany(parent => spans.Where(child => child.ParentSpanId == parent.SpanId).Take(1).Select(child => $"{parent.DisplayName} > {child.DisplayName}")));
+    }
+
+    [Fact]
+    public async Task Only_the_attempt_that_the_ledger_names_ends_a_job_and_one_that_kills_its_nodes_is_given_up()
+    {
+        await using var line = await LineAsync();
+        using var store = new TestStore(line.Store);
+        var (id, lives, life) = (Guid.NewGuid(), line.Store.Table("ac_life"), new Life { Id = 7, Name = "ann", Address = "", Uid = 1 });
+        store.Execute($"INSERT INTO {lives} VALUES(7, 'ann', '', 1, '', '', '', '', 1, '', 0, 'Out', 1, '')");
+        await line.TransactAsync(async db =>
+        {
+            var ledger = new JobLedger(line.Store, db);
+            await ledger.AddAsync([new NewJob(id, Kind, "")]);
+            for (var attempt = 1; attempt <= JobLedger.LossesMax; attempt++)
+            {
+                Assert.Empty(await ledger.TakeAsync(life, [Kind], 1));
+                await db.RunAsync($"UPDATE {lives} SET state = 'In'");
+                Assert.Single(await ledger.TakeAsync(life, [Kind], 1));
+                await ledger.EndAsync(life.Id, [(id, attempt - 1, JobEnd.Returned("late"))]);
+                await db.RunAsync($"UPDATE {lives} SET state = 'Out'");
+                Assert.Equal(1, await ledger.FreeLostAsync());
+            }
+            Assert.Equal(JobState.Failed, (await ledger.FindAsync(id))!.State);
+        });
+    }
+
+    [Fact]
+    public async Task Two_schedulers_queue_each_missed_time_once_as_the_queue_has_room_and_old_jobs_go()
+    {
+        await using StoreLine one = await LineAsync(), other = await LineAsync();
+        using var store = new TestStore(one.Store);
+        var (jobs, options) = (one.Store.Table("ac_job"), new JobOptions { QueueMax = 50, Keep = 100 });
+        Dictionary<string, ScheduleOptions> schedules = new() { ["each"] = new() { Job = Kind, Cron = "* * * * * ?", CatchUp = TimeSpan.FromMinutes(5) } };
+        JobScheduler[] both = [new(one, schedules, () => options), new(other, schedules, () => options)];
+        await both[0].QueueAsync();
+        store.Execute($"UPDATE {one.Store.Table("ac_schedule")} SET up_to = up_to - 3600000");
+
+        await Task.WhenAll(both.Select(scheduler => scheduler.QueueAsync()));
+        Assert.Equal(50L, store.Execute($"SELECT count(*) FROM {jobs}"));
+        options.QueueMax = 1_000;
+        await Task.WhenAll(both.Select(scheduler => scheduler.QueueAsync()));
+
+        Assert.InRange((long)store.Execute($"SELECT count(*) FROM {jobs} HAVING count(DISTINCT due) = count(*) AND max(due) - min(due) = 1000 * (count(*) - 1)")!, 300, 350);
+        Assert.Contains("passed over", $"{store.Execute($"SELECT said FROM {one.Store.Table("ac_event")}")}", StringComparison.Ordinal);
+        store.Execute($"UPDATE {jobs} SET state = 'Done' WHERE due > (SELECT min(due) FROM {jobs})");
+        await both[0].TrimAsync();
+        Assert.Equal(101L, store.Execute($"SELECT count(*) FROM {jobs}"));
+    }
+
+    private static async Task<Job> RunAsync(IJobs jobs, string input) => await EndedAsync(jobs, await jobs.SubmitAsync(Kind, input));
+
+    private static async Task<Job> EndedAsync(IJobs jobs, Guid id) => (await jobs.WaitAsync(id).WaitAsync(TimeSpan.FromSeconds(60)))!;
+
+    private static async Task<Job> RunningAsync(IJobs jobs, string input)
+    {
+        var id = await jobs.SubmitAsync(Kind, input);
+        return (await TestNet.UntilAsync<Job?>("it is half done", () => jobs.FindAsync(id), job => job is { State: JobState.Running, Progress: 0.5 }))!;
+    }
+
+    private async Task<StoreLine> LineAsync()
+    {
+        var store = StoreLocation.Of(postgres is null ? new() { Sqlite = _net.Store } : new() { Postgres = postgres });
+        await StorePreparation.RunAsync(store, StorePreparation.Statements(store), Assert.Fail);
+        return new StoreLine(store);
+    }
+}

@@ -1,0 +1,110 @@
+using ActorCluster.Hosting;
+using ActorCluster.Operating;
+using ActorCluster.Tests.Cli;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Jobs;
+using ActorCluster.Tests.Persistence;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Operating;
+
+public sealed class OperatorTests(ITestOutputHelper output)
+{
+    private const string Controllers = "controllers", Why = "node why";
+
+    [Fact]
+    public async Task Modes_move_rooms_clients_and_the_controller_while_people_talk()
+    {
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.WithJob<Errand>(),
+            Settings = (name, options) => (options.Node.Clients, options.Descriptions["bob"]) = ($"http://{name}", "大阪"),
+        };
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        await net.JoinRoomsAsync(ann);
+        await ann.ShowsAsync("rooms", "room node", "room7 ann");
+        var bob = (await net.StartInOrderAsync("bob"))[0];
+        await bob.ShowsAsync("moves", "from to why", "ann bob ann had more than its share");
+
+        await bob.DoAsync("mode", "node=BOB", "mode=controller");
+        await ann.ShowsAsync(Controllers, "before node why", "ann bob it is in controller mode");
+        Assert.Contains("bob is in controller mode", (await ann.TryAsync("switch", "to=ann")).Reason, StringComparison.Ordinal);
+
+        await ann.DoAsync("mode", "node=bob", "mode=front end");
+        await ann.DoAsync("mode", "node=ann", "mode=back-end");
+        await Assert.ThrowsAsync<ArgumentException>(() => ann.TryAsync("mode", "node=ann", "mode=frontend"));
+        await ann.ShowsAsync("nodes", "name description mode shards", "bob 大阪 FrontEnd 0");
+        await ann.ShowsAsync(Controllers, "node", "ann");
+        await net.SayInRoomsAsync(bob);
+        Assert.Equal([new("ann", ""), new("bob", "http://bob", "大阪")], bob.Node.Nodes.ToList());
+
+        await new[] { ann, bob }.SetAsync("Modes:bob");
+        Assert.StartsWith("There is no room", (await ann.TryAsync("move", "room=Room7", "to=bob")).Reason, StringComparison.Ordinal);
+        await ann.DoAsync("move", "room=room7", "to=bob");
+        await ann.ShowsAsync("rooms", "room node before", "room7 bob ann");
+        Assert.Equal(["room7"], await ann.SeeAsync("rooms", "room", "node=bob", "find=M7"));
+        Assert.Equal(["room10", "room11"], await ann.SeeAsync("rooms", "room", "after=room/room1", "limit=2"));
+        await net.SayInRoomsAsync(ann);
+        await bob.ShowsAsync("audit", "who through what outcome", "olga ann switch node-controller to ann not done");
+    }
+
+    [Fact]
+    public async Task Without_fail_over_the_controller_waits_for_its_node_or_for_a_switch()
+    {
+        await using var net = new TestNet(output) { With = akka => akka.WithJob<Errand>(), Settings = (name, options) => options.Failover.AtShutdown = name != "ann" };
+        var nodes = await net.StartInOrderAsync("ann", "bob");
+        var bob = nodes[1];
+        await nodes[0].StopAsync();
+        await bob.ShowsAsync(Controllers, Why, "it waits for ann");
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        await bob.ShowsAsync(Controllers, "node term", "ann 2");
+
+        await new[] { ann, bob }.SetAsync("Failover:Enabled=false");
+        await ann.CrashAsync();
+        await bob.ServesWithAsync();
+        await bob.ShowsAsync("decisions", "decision inputs", "ann is lost: its process has ended, says bob keep-majority; ann not heard for");
+        await bob.ShowsAsync(Controllers, Why, "it waits for ann");
+        await bob.DoAsync("switch", "to=bob");
+        await bob.ShowsAsync(Controllers, Why, "bob it was switched");
+    }
+
+    [Fact]
+    public async Task A_node_that_cannot_obey_is_refused_with_the_difference_until_the_tool_takes_that_back()
+    {
+        await using var net = new TestNet(output) { Settings = (name, options) => options.Affinity = name == "ann" ? Affinity.User : Affinity.Ip };
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        using var store = new TestStore(ann.Node.Store);
+        store.Execute("""UPDATE ac_setting SET version = 7, ordered = '{"Cluster:Jobs:Colour":"red"}'""");
+
+        Assert.Equal(ExitCodes.Refused, await net.Start("bob").Ended);
+        await net.NotedAsync("cannot obey the cluster's settings, version 7: Cluster:Jobs:Colour is no setting");
+
+        Assert.Equal(8, (int?)(await ToolTests.JsonAsync("settings", "reset", "jobs:colour", "--store", net.Store))["version"]);
+        var bob = (await net.StartInOrderAsync("bob"))[0];
+        Assert.Equal(Affinity.User, bob.Get<IGatewayNode>().Affinity);
+        Assert.Equal(new("Cluster:Affinity", "Ip", "User"), Assert.Single(bob.Status.Settings.Differences));
+
+        bob.CutStore();
+        Assert.NotNull((await bob.Get<IOperator>().ViewAsync("overview", Asked.Nothing))["storeFault"]);
+        Assert.Equal(["ann", "bob"], await bob.SeeAsync("nodes", "name"));
+    }
+
+    [Fact]
+    public void The_configuration_in_a_bundle_has_no_secret()
+    {
+        const string Secret = "hunter2";
+        var shown = Shown.Configuration(new ClusterOptions
+        {
+            Secret = Secret,
+            Store = { Postgres = $"Host=db;Password={Secret}" },
+            Media = { Secret = Secret, TurnSecret = Secret },
+            Downing = { Witnesses = $"https://witness/{Secret}" },
+            Notify = { Mail = { Password = Secret, Server = $"smtp://a:{Secret}@mail" }, Webhook = { Url = $"https://hooks/{Secret}", Secret = Secret } },
+            Hooks = { NodeStart = ["/bin/mount", Secret] },
+            Checkers = { ["db"] = new() { Run = ["/bin/psql", Secret] } },
+            Schedules = { ["export"] = new() { Input = Secret } },
+        }).ToJsonString();
+        Assert.DoesNotContain(Secret, shown, StringComparison.Ordinal);
+        Assert.Contains("/bin/mount", shown, StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,43 @@
+using ActorCluster.Hosting;
+using ActorCluster.Settings;
+
+namespace ActorCluster.Tests.Settings;
+
+public sealed class LiveSettingsTests
+{
+    [Fact]
+    public void The_first_node_with_a_value_decides_until_all_have_ended_and_an_operator_for_good()
+    {
+        var live = LiveSettings.First.Joined("one", "ann", Own(0)).Joined("one", "bob", Own(5)).Joined("one", "carl", Own(9));
+        Assert.Equal((2, 5), (live.Version, Size(live)));
+        Assert.Equal(9, Size(live.Joined("two", "carl", Own(9))));
+
+        live = live.Changed([new(" jobs__controllerrequestsize", " 0 ")]).Joined("two", "carl", Own(9));
+        Assert.Equal(0, Size(live));
+        Assert.Equal(9, Size(live.Changed([new("Cluster:Jobs:ControllerRequestSize", null)])));
+
+        static LiveOptions Own(int size) => new() { Jobs = { ControllerRequestSize = size } };
+        static int Size(LiveSettings live) => live.Options.Jobs.ControllerRequestSize;
+    }
+
+    [Fact]
+    public void A_node_brings_its_own_mode_anew_with_each_start()
+    {
+        var live = LiveSettings.First.Joined("one", "ann", LiveOptions.Of(new ClusterOptions { Node = { Name = "ann", Mode = NodeMode.FrontEnd } }));
+        Assert.Equal(NodeMode.FrontEnd, live.Joined("one", "bob", new()).Options.Modes["ann"]);
+        Assert.Empty(live.Joined("one", "ann", new()).Options.Modes);
+    }
+
+    [Theory]
+    [InlineData("Hooks:NodeStart", "/bin/sh", "is no setting")]
+    [InlineData("Notify:Webhook:Url", "http://localhost", "is no setting")]
+    [InlineData("Times", "1", "none of the settings")]
+    [InlineData("Jobs", "", "none of the settings")]
+    [InlineData("Jobs:AtOnce", "-1", "give 0 to 1000")]
+    [InlineData("Failover:Hours", "nights", "22:00-05:00")]
+    [InlineData("Modes:<b>", "worker", "no name of a node")]
+    [InlineData("Pins:256", "ann", "0 to 255")]
+    [InlineData("Affinity", null, "nothing to take back")]
+    public void What_cannot_be_is_refused_with_its_mend(string key, string? value, string why) =>
+        Assert.Contains(why, Assert.Throws<ArgumentException>(() => LiveSettings.First.Changed([new(key, value)])).Message, StringComparison.Ordinal);
+}

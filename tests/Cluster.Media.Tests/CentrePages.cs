@@ -1,0 +1,87 @@
+using ActorCluster.Client;
+using Microsoft.Playwright;
+
+namespace ActorCluster.Media.Tests;
+
+/// <summary>An operator in the control centre of two nodes, in a network that <see cref="OwnNetwork"/> made; then in that of a <see cref="LargeCentre"/>.</summary>
+internal static class CentrePages
+{
+    private const string Markup = "<img src=x onerror=alert(1)>";
+
+    /// <param name="photos">Folder for a picture of the page; null: none is taken.</param>
+    /// <returns>0 where all went as it should.</returns>
+    public static async Task<int> RunAsync(string? photos)
+    {
+        await using var nodes = new SampleNodes(2, withMedia: false, "--Cluster:Descriptions:node1", "Tokyo, rack 4", "--Cluster:Descriptions:node2", photos is null ? Markup : "Osaka");
+        return await nodes.BrowseAsync(["--disable-gpu"], async browser =>
+        {
+            await OperateAsync(nodes, await browser.NewPageAsync(), photos);
+            await LargeCentre.MeasureAsync(browser);
+        });
+    }
+
+    public static ILocator Row(this IPage page, string table, params string[] texts) =>
+        texts.Aggregate(page.Locator($"[data-rows={table}] tbody tr"), (rows, text) => rows.Filter(new() { HasText = text })).First;
+
+    private static async Task OperateAsync(SampleNodes nodes, IPage page, string? photos)
+    {
+        await using (var client = new ClusterClient(new() { Hosts = [new Uri(SampleNodes.UrlOf(0))], User = "ann" }))
+        {
+            await client.ConnectAsync();
+            foreach (var room in Enumerable.Range(0, 12).Select(i => $"team-{i}").Append(Markup)) await client.JoinAsync(room);
+        }
+        var errors = new List<string>();
+        page.PageError += (_, error) => errors.Add(error);
+        await page.GotoAsync($"{SampleNodes.UrlOf(0)}/cluster/?user=operator");
+
+        await BeginAsync(page.Row("nodes", "node1"), "Drain");
+        await page.LooksGoodAsync("a question");
+        await page.Keyboard.PressAsync("Escape");
+        await ActAsync(page.Row("nodes", "node2"), "Set mode", "Controller");
+        await page.Row("controllers").Locator("[data-label=Node]:text('node2')").WaitForAsync();
+
+        await page.ClickAsync("nav >> text=Jobs");
+        await ActAsync(page.Row("kinds", "announce"), "Submit", "team-1: hello");
+        await page.Row("jobs", "✓ Done", "message 3").WaitForAsync();
+        await page.LooksGoodAsync("jobs");
+
+        await page.ClickAsync("nav >> text=Settings");
+        await ActAsync(page.Row("settings", "AtOnce"), "Change", Markup);
+        await page.Locator("#refusal", new() { HasText = $"is '{Markup}'; give a whole number" }).WaitForAsync();
+        await page.FillAsync("#field input", "4");
+        await page.Keyboard.PressAsync("Enter");
+        await page.Row("settings", "AtOnce", "4", "operator").WaitForAsync();
+
+        await page.ClickAsync("nav >> text=Rooms");
+        await ActAsync(page.Row("rooms", Markup, "fewest shards"), "Move");
+        await page.Row("rooms", Markup, "an operator has moved it").WaitForAsync();
+        await page.LooksGoodAsync("rooms");
+        await page.ClickAsync("nav >> text=Audit");
+        await page.Row("audit", "user operator", "move shard").WaitForAsync();
+        Assert.Equal(0, await page.Row("audit", "drain").CountAsync());
+
+        await page.ClickAsync("nav >> text=Nodes");
+        await nodes[1].KillAsync();
+        await page.Row("nodes", "node2", "✗ out").WaitForAsync();
+        await page.Row("controllers", "node2 is out: its process has ended").WaitForAsync();
+        await page.LooksGoodAsync("nodes");
+        if (photos is not null) await page.Locator("body").ScreenshotAsync(new() { Path = Path.Combine(photos, "centre.png") });
+        await page.ClickAsync("nav >> text=Events");
+        await page.Row("decisions", "node2 is lost", "keep-majority").WaitForAsync();
+
+        await nodes[0].KillAsync();
+        await page.Locator("#alarm", new() { HasText = "What you see is old" }).WaitForAsync();
+        Assert.Equal(0, await page.Locator("img").CountAsync());
+        Assert.Empty(errors);
+        await page.CloseAsync();
+    }
+
+    private static Task BeginAsync(ILocator row, string deed) => row.GetByRole(AriaRole.Button, new() { Name = deed }).ClickAsync();
+
+    private static async Task ActAsync(ILocator row, string deed, string? value = null)
+    {
+        await BeginAsync(row, deed);
+        if (value is not null) await row.Page.Locator("#field > *").EvaluateAsync("(field, value) => field.value = value", value);
+        await row.Page.ClickAsync("#yes");
+    }
+}
