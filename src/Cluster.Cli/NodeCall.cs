@@ -29,6 +29,8 @@ internal sealed class NodeCall(ParseResult given)
         return verb;
     }
 
+    public static string? Named(ParseResult given) => given.GetValue(Url) ?? Environment.GetEnvironmentVariable("ACTORCLUSTER_URL");
+
     /// <summary>The name under which the audit log has whoever runs this.</summary>
     public static string Who => $"{Environment.UserName}@{Environment.MachineName}";
 
@@ -62,7 +64,7 @@ internal sealed class NodeCall(ParseResult given)
 
     private async Task<JsonObject> SendAsync(HttpMethod method, string path, string? token, JsonObject? body = null)
     {
-        var typed = (given.GetValue(Url) ?? Environment.GetEnvironmentVariable("ACTORCLUSTER_URL") ?? "localhost:8080").Trim();
+        var typed = (Named(given) ?? "localhost:8080").Trim();
         if (!Uri.TryCreate(typed.Contains("://", StringComparison.Ordinal) ? typed : $"http://{typed}", UriKind.Absolute, out var url) || url is not { Scheme: "http" or "https", UserInfo: "" })
             throw new RefusalException("--url is like http://camserver1:8080.");
         var node = url.GetLeftPart(UriPartial.Path).TrimEnd('/');

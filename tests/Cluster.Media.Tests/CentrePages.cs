@@ -32,6 +32,8 @@ internal static class CentrePages
         }
         var errors = new List<string>();
         page.PageError += (_, error) => errors.Add(error);
+        await page.GotoAsync($"{SampleNodes.UrlOf(0)}/cluster");
+        Assert.Contains("sign-in.html", page.Url, StringComparison.Ordinal);
         await page.GotoAsync($"{SampleNodes.UrlOf(0)}/cluster/?user=operator");
 
         await BeginAsync(page.Row("nodes", "node1"), "Drain");

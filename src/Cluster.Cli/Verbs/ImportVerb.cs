@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using ActorCluster.Downing;
 using ActorCluster.Hosting;
 using ActorCluster.Import;
 using ActorCluster.Operating;
@@ -9,6 +10,8 @@ namespace ActorCluster.Cli.Verbs;
 /// <summary>What a node would make of other products' files.</summary>
 internal static class ImportVerb
 {
+    private const string Witnesses = "Cluster:Downing:Witnesses";
+
     public static Command Make()
     {
         var files = new Argument<string[]>("file") { Arity = ArgumentArity.OneOrMore };
@@ -19,6 +22,7 @@ internal static class ImportVerb
             var imported = Imported.Of([.. given.GetRequiredValue(files).Select(ForeignFile.Read)]);
             if ((given.GetValue(node) ?? imported.Node) is { } name) imported.BeNode(name);
             RefuseWhatNodesWould(imported);
+            if (imported.Settings.TryGetValue(Witnesses, out var witness)) imported.Settings[Witnesses] = WitnessAddress.Shown(witness);
             var found = new JsonObject
             {
                 ["settings"] = new JsonObject(imported.Settings.Select(s => KeyValuePair.Create(s.Key, (JsonNode?)s.Value))),

@@ -29,7 +29,7 @@ internal static class NodeVerbs
     {
         var verb = View("jobs", "Shows the newest jobs.", Flag("--state", "Queued, running, done, failed or cancelled."), Flag("--id", "One job, with its whole result."), Limit());
         verb.Add(Act("submit", "Queues one, and prints its id.", Word("kind"), Word("input", isNeeded: false), Flag("--id", "A UUID; a repeat with it queues nothing.")));
-        verb.Add(Act("cancel", "Cancels one.", Word("id")));
+        verb.Add(Act("cancel", "Cancels one.", Word("id", isNeeded: false), Flag("--kind", "All of this kind that wait, in place of one.")));
         verb.Add(Act("retry", "Queues one again that has failed or was cancelled.", Word("id")));
         return verb;
     }

@@ -29,7 +29,9 @@ internal static class SettingsVerb
 
     private static async Task<int> RunAsync(ParseResult given, List<KeyValuePair<string, string?>> changes)
     {
-        var isOfStore = given.GetValue(NodeCall.Url) is null && StoreOption.Named(given) is not null;
+        var isNamed = given.GetValue(StoreOption.Store) is not null;
+        if (isNamed && given.GetValue(NodeCall.Url) is not null) throw new RefusalException("give --store or --url, not both.");
+        var isOfStore = isNamed || (NodeCall.Named(given) is null && StoreOption.Named(given) is not null);
         if (!isOfStore && changes.Count > 0) return await new NodeCall(given).ActAsync("settings", changes).ConfigureAwait(false);
         Output.Of(given).ShowTables(isOfStore
             ? Shown.Settings(await InStoreAsync(StoreOption.AddressOf(given), changes).ConfigureAwait(false))
@@ -46,7 +48,7 @@ internal static class SettingsVerb
         {
             return await line.TransactAsync(async db =>
             {
-                var changed = await new SettingTable(store, db).ChangeAsync(live => live.Changed(changes)).ConfigureAwait(false);
+                var changed = await new SettingTable(store, db).OrderAsync(_ => changes).ConfigureAwait(false);
                 await new AuditTable(store, db).WriteAsync(Guid.CreateVersion7(), $"tool of {NodeCall.Who}", "the store", Actions.WordsFor(changes), "done.").ConfigureAwait(false);
                 return changed;
             }).ConfigureAwait(false);

@@ -19,6 +19,7 @@ internal sealed class ControllerHost : IAsyncDisposable
     private readonly SemaphoreSlim _wake = new(0);
     private readonly Task _loop;
     private volatile bool _isLeaving;
+    private volatile bool _isToldToStop;
     private volatile bool _isOver;
 
     public ControllerHost(ImmutableArray<ControllerSetup> setups, NodeLife life, StoreAddress store, ControllerTimes times, IServiceScopeFactory scopes, Chronicle chronicle, ILogger log)
@@ -46,6 +47,13 @@ internal sealed class ControllerHost : IAsyncDisposable
     /// <summary>This node is a member, and does not leave.</summary>
     private bool MayHost => !_isLeaving && !_life.Ended.IsCompleted && _life.Roster.Find(_life.Self.Id) is { State: LifeState.In };
 
+    /// <summary>For the doctor.</summary>
+    public IEnumerable<string> Warnings =>
+        from seat in _seats
+        join row in Rows on seat.Plan.Name equals row.Name
+        where seat.Plan.WaitsForItsNode(row, _life.Roster) && !_life.Roster.In.Any(l => l.Name == row.Node)
+        select $"The controller {row.Name} runs nowhere: by Cluster:Failover it waits for {row.Node}. Start that node, or switch it.";
+
     /// <summary>How things stand, for people.</summary>
     public ImmutableArray<SingletonStatus> Status()
     {
@@ -64,8 +72,10 @@ internal sealed class ControllerHost : IAsyncDisposable
     }
 
     /// <summary>Ends all work here and lets others begin. Work that does not end is left to <see cref="DisposeAsync"/> after a while.</summary>
-    public async Task LeaveAsync()
+    /// <param name="isToldToStop">By an operator, and not for a fault.</param>
+    public async Task LeaveAsync(bool isToldToStop)
     {
+        _isToldToStop = isToldToStop;
         _isLeaving = true;
         Wake();
         await Task.WhenAny(_loop, Task.Delay(_times.SwitchWithin)).ConfigureAwait(false);
@@ -114,10 +124,10 @@ internal sealed class ControllerHost : IAsyncDisposable
         foreach (var seat in _seats)
         {
             var row = rows.FirstOrDefault(r => r.Name == seat.Plan.Name);
-            var (mayHost, isHost) = (MayHost, row?.Hosts.Contains(_life.Self.Id) == true);
+            var (mayHost, isHost) = (MayHost && !seat.IsUnfit, row?.Hosts.Contains(_life.Self.Id) == true);
             if (mayHost && !isHost) goesOn |= await Store.EnterAsync(seat.Plan.Name, _life.Self.Id).ConfigureAwait(false);
             if (!mayHost && isHost) goesOn |= await Store.LeaveAsync(seat.Plan.Name, _life.Self.Id).ConfigureAwait(false);
-            if (row is not null) goesOn |= await seat.TurnAsync(row, _life.Roster, mayHost).ConfigureAwait(false);
+            if (row is not null) goesOn |= await seat.TurnAsync(row, _life.Roster, mayHost, _isToldToStop).ConfigureAwait(false);
         }
         return goesOn;
     }

@@ -29,16 +29,17 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
         [
             .. ModeIn(roster) == SingletonMode.LastOnline
                 ? hosts.ThenByDescending(l => l.Place)
-                : hosts.ThenBy(l => order.IndexOf(l.Name) is >= 0 and var at ? at : order.Length),
+                : hosts.ThenBy(l => order.IndexOf(l.Name, 0, StringComparer.OrdinalIgnoreCase) is >= 0 and var at ? at : order.Length),
         ];
     }
 
     /// <summary>Whether it waits for a node that stops in good order.</summary>
     public bool WaitsAfterStop(Roster roster) => !AlwaysFailsOver && roster.Live.Options.Failover is not { Enabled: true, AtShutdown: true };
 
-    /// <summary>Whether others must leave it to the node that had it last, however free it is, unless they are wanted.</summary>
+    /// <summary>Whether others must leave it to the node that had it last, however free it is, unless they are wanted. Nobody waits for a worker while a node is in controller mode.</summary>
     public bool WaitsForItsNode(ControllerRow row, Roster roster) =>
-        row.Node.Length > 0 && (row.Life == 0 ? WaitsAfterStop(roster) : !AlwaysFailsOver && !roster.Live.Options.Failover.Enabled);
+        row.Node.Length > 0 && (row.Life == 0 ? WaitsAfterStop(roster) : !AlwaysFailsOver && !roster.Live.Options.Failover.Enabled)
+        && (!Hosts.IsEmpty || roster.Live.Options.Modes.GetValueOrDefault(row.Node) == NodeMode.Controller || !roster.In.Any(l => TierOf(l) == 0));
 
     /// <summary>Why a node gets it, for people.</summary>
     /// <param name="taker">The node.</param>

@@ -38,7 +38,7 @@ internal static class ControllerRule
     public static HostSight? Preferred(ControllerSight sight, SingletonMode mode, ControllerTimes times)
     {
         if (sight.Own is not { } own || sight.Succession.IsEmpty) return null;
-        if (sight.Succession[0].Tier < sight.Succession.FirstOrDefault(h => h.Life == sight.Self)?.Tier) return sight.Succession[0];
+        if (sight.Succession[0].Tier < sight.Succession.FirstOrDefault(h => h.Life == sight.Self)?.Tier) return own.HeldFor >= times.KnownAfter ? sight.Succession[0] : null;
         return mode switch
         {
             // Whoever was chosen by a switch keeps it for as long.

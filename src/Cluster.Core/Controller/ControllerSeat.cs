@@ -21,6 +21,8 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
 
     public ControllerPlan Plan => setup.Plan;
 
+    public bool IsUnfit => setup.IsUnfit?.Invoke() == true;
+
     /// <summary>Told the term and the reason when it comes to this life.</summary>
     public Action<long, string>? Came { get; init; }
 
@@ -31,7 +33,7 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
 
     /// <summary>One step; true if the next should follow at once.</summary>
     /// <exception cref="StoreAwayException">The store did not answer. The next look at the row tells what came of it.</exception>
-    public async Task<bool> TurnAsync(ControllerRow row, Roster roster, bool mayHost)
+    public async Task<bool> TurnAsync(ControllerRow row, Roster roster, bool mayHost, bool isToldToStop = false)
     {
         var now = Now;
         _memory.Saw(row, roster, store.Timeline, now);
@@ -59,7 +61,7 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
                 _work.Lose();
                 return false;
             case ControllerStep.Release:
-                await store.ReleaseAsync(row, keepsName: !mayHost && (roster.Find(self.Id)?.State == LifeState.In ? Plan.WaitsAfterStop(roster) : sight.WaitsForItsNode)).ConfigureAwait(false);
+                await store.ReleaseAsync(row, keepsName: !mayHost && (isToldToStop ? Plan.WaitsAfterStop(roster) : sight.WaitsForItsNode)).ConfigureAwait(false);
                 _work = null;
                 return true;
             case ControllerStep.Prefer:

@@ -35,6 +35,9 @@ internal sealed record ControllerTimes
     /// <summary>A row that is free for so long, and that no member may take, is worth a warning.</summary>
     public TimeSpan MissedAfter { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>A new holder has read by then why it got the controller, and does not hand it back by old modes.</summary>
+    public TimeSpan KnownAfter { get; init; } = TimeSpan.FromSeconds(2);
+
     /// <summary>A host that is preferred must have been up for so long.</summary>
     public TimeSpan SettledAfter { get; init; } = TimeSpan.FromSeconds(60);
 

@@ -19,10 +19,10 @@ internal sealed class Checker(string name, CheckerOptions options, Script script
     public string? Fault { get; private set; }
 
     /// <summary>Takes in a look; true where that changes <see cref="Fault"/>.</summary>
-    public bool Saw(string? fault)
+    public bool Saw(string? fault, bool isFirst = false)
     {
         _otherwise = fault is null == Fault is null ? 0 : _otherwise + 1;
-        if (_otherwise < Options.Times) return false;
+        if (_otherwise < (isFirst ? 1 : Options.Times)) return false;
         (Fault, _otherwise) = (fault, 0);
         return true;
     }

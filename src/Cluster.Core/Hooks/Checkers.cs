@@ -12,7 +12,9 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> all, Chronicl
     /// <summary>For the doctor.</summary>
     public IEnumerable<string> Warnings => all.Where(c => c.Fault is not null).Select(c => Words(c, c.Fault));
 
-    /// <summary>A node that would leave again does not join.</summary>
+    private IEnumerable<Checker> Draining => all.Where(c => c.Options.Does == CheckerDeed.Drain);
+
+    /// <summary>A node that would leave again does not join, and one that would drain begins so.</summary>
     public async Task PassAsync(Action<string> waits, CancellationToken stop)
     {
         foreach (var checker in all.Where(c => c.Options.Does == CheckerDeed.Leave))
@@ -23,10 +25,20 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> all, Chronicl
                 await Task.Delay(checker.Options.Every, stop).ConfigureAwait(false);
             }
         }
+        foreach (var checker in Draining)
+            if (checker.Saw(await checker.LookAsync(stop).ConfigureAwait(false), isFirst: true)) Tell(checker);
+    }
+
+    /// <summary>An operator's order is never taken back here. A checker's is, also where no other node is left.</summary>
+    public async Task DrainAsync(NodeLife life, Drains drains, CancellationToken stop)
+    {
+        var isWanted = Draining.Any(c => c.Fault is not null) && life.Roster.HasTakerBeside(life.Self.Id);
+        var emptyBy = life.Roster.Find(life.Self.Id)?.EmptyBy;
+        if (emptyBy == (isWanted ? null : Drains.ByChecker)) await drains.OrderAsync(node, isWanted ? Drains.ByChecker : null, stop).ConfigureAwait(false);
     }
 
     public Task RunAsync(NodeLife life, Drains drains, Action<string> leave, CancellationToken stop) =>
-        Task.WhenAll([.. all.Select(checker => WatchAsync(checker, leave, stop)), DrainAsync(life, drains, stop)]);
+        Task.WhenAll([.. all.Select(checker => WatchAsync(checker, leave, stop)), KeepDrainAsync(life, drains, stop)]);
 
     private async Task WatchAsync(Checker checker, Action<string> leave, CancellationToken stop)
     {
@@ -34,22 +46,17 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> all, Chronicl
         {
             var fault = await checker.LookAsync(stop).ConfigureAwait(false);
             if (stop.IsCancellationRequested || !checker.Saw(fault)) continue;
-            chronicle.Tell(ClusterEvent.New(ClusterEvent.Checker, node, Words(checker, fault)));
+            Tell(checker);
             if (fault is not null && checker.Options.Does == CheckerDeed.Leave) leave(Words(checker, fault));
         }
     }
 
-    /// <summary>An operator's order is never taken back here.</summary>
-    private async Task DrainAsync(NodeLife life, Drains drains, CancellationToken stop)
+    private async Task KeepDrainAsync(NodeLife life, Drains drains, CancellationToken stop)
     {
-        var draining = all.Where(c => c.Options.Does == CheckerDeed.Drain).ToList();
-        for (; draining.Count > 0; await Task.Delay(ActEvery, stop).ConfigureAwait(false))
-        {
-            var (fails, emptyBy) = (draining.Exists(c => c.Fault is not null), life.Roster.Find(life.Self.Id)?.EmptyBy);
-            if (fails && emptyBy is null) await drains.OrderAsync(node, Drains.ByChecker, stop).ConfigureAwait(false);
-            if (!fails && emptyBy == Drains.ByChecker) await drains.TakeBackAsync(node, stop).ConfigureAwait(false);
-        }
+        for (; Draining.Any(); await Task.Delay(ActEvery, stop).ConfigureAwait(false)) await DrainAsync(life, drains, stop).ConfigureAwait(false);
     }
+
+    private void Tell(Checker checker) => chronicle.Tell(ClusterEvent.New(ClusterEvent.Checker, node, Words(checker, checker.Fault)));
 
     private string Words(Checker checker, string? fault) => $"The checker {checker.Name} on {node} {(fault is null ? "passes again" : $"fails: {fault}")}";
 }

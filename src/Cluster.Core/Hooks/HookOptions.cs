@@ -9,7 +9,7 @@ public sealed class HookOptions
     /// <summary>After that life has ended, unless its process was killed.</summary>
     public IReadOnlyList<string> NodeStop { get; set; } = [];
 
-    /// <summary>When the controller begins here. Where it fails, <see cref="ControllerStop"/> follows, and both are tried again.</summary>
+    /// <summary>When the controller begins here. Where it fails, <see cref="ControllerStop"/> follows; after three tries other nodes get the controller.</summary>
     public IReadOnlyList<string> ControllerStart { get; set; } = [];
 
     /// <summary>When it ends here. In a planned move no other node begins before this has ended.</summary>
@@ -17,6 +17,8 @@ public sealed class HookOptions
 
     /// <summary>After so long one is ended, and has failed; 1 s to 10 min.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(10);
+
+    internal TimeSpan ControllerStopsWithin => ControllerStop.Count > 0 ? Timeout : TimeSpan.Zero;
 
     internal IEnumerable<string> Faults() => new[]
     {

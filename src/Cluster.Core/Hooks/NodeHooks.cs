@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorCluster.Controller;
 using ActorCluster.Hosting;
 using Microsoft.Extensions.Logging;
@@ -5,11 +6,22 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Hooks;
 
 /// <summary>The hooks of one life. Each start that was tried is followed by its stop.</summary>
-internal sealed partial class NodeHooks(HookOptions options, Script script, ILogger log)
+internal sealed partial class NodeHooks(HookOptions options, Script script, Action<string> tell, ILogger log)
 {
+    private const int Tries = 3;
+
+    private static readonly TimeSpan UnfitFor = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(50);
 
     private Task _controllerStop = Task.CompletedTask;
+    private int _failures;
+    private long _failedAt;
+
+    /// <summary>The controller's start fails here again and again: others are to have it for a while.</summary>
+    public bool IsUnfit => _failures >= Tries && Stopwatch.GetElapsedTime(_failedAt) < UnfitFor;
+
+    /// <summary>For the doctor; null for nothing.</summary>
+    public string? Warning => IsUnfit ? $"Cluster:Hooks:ControllerStart fails on {script.Node}, which leaves the controller to others for {UnfitFor.TotalMinutes} minutes." : null;
 
     /// <exception cref="ClusterStartException">The hook has failed.</exception>
     public async Task StartAsync(CancellationToken stop)
@@ -33,6 +45,8 @@ internal sealed partial class NodeHooks(HookOptions options, Script script, ILog
         {
             var fault = await script.RunAsync(options.ControllerStart, term.Token, stop).ConfigureAwait(false);
             stop.ThrowIfCancellationRequested();
+            (_failedAt, _failures) = (Stopwatch.GetTimestamp(), fault is null ? 0 : _failures + 1);
+            if (_failures == Tries) tell($"{Warning} {fault}.");
             if (fault is not null) throw new InvalidOperationException($"Cluster:Hooks:ControllerStart has failed: {fault}.");
             await work().ConfigureAwait(false);
         }

@@ -12,6 +12,8 @@ internal sealed class Script(string node, TimeSpan within)
     /// <summary>All that they inherit: the node's environment has its secrets.</summary>
     private static readonly string[] Inherited = ["PATH", "HOME", "LANG", "TZ", "TMPDIR", "TEMP", "SystemRoot", "PATHEXT"];
 
+    public string Node => node;
+
     /// <summary>Null where it can be run, or is none.</summary>
     public static string? Fault(string key, IReadOnlyList<string> words) => words is [var program, ..] && !(Path.IsPathFullyQualified(program) && File.Exists(program))
         ? $"{key} begins with '{OneLine.Of(program.Split(' ')[0])}' and names no file; give the full path of a program as {key}:0, and its arguments as {key}:1 and so on."

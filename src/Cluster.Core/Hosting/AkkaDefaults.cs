@@ -66,6 +66,7 @@ internal static class AkkaDefaults
                 # The host ends the process, or begins anew.
                 exit-clr = off
                 run-by-clr-shutdown-hook = off
+                phases.before-service-unbind.timeout = {{5_000 + (long)options.Hooks.ControllerStopsWithin.TotalMilliseconds}}ms
               }
             }
             """)).WithFallback(ConfigurationFactory.ParseString(StopGate.Config)).WithFallback(ShardRegions.Config);

@@ -66,10 +66,11 @@ internal sealed class ClusterNode : INodeView
         Duties = new NodeDuties(this);
         Chat = new ChatHost(this, _roomSettings, _roomJournal) { Meters = Duties.Meters };
         ControllerTimes = Store.IsPostgres ? ControllerTimes.Postgres : ControllerTimes.Default;
+        ControllerTimes = ControllerTimes with { SwitchWithin = ControllerTimes.SwitchWithin + options.Hooks.ControllerStopsWithin };
         _stopped = new Lazy<Task>(() => Task.WhenAll(
         [
             .. _fronts.Select(front => front.StopAsync(_end?.Reason ?? "this node stops")),
-            Controllers?.LeaveAsync() ?? Task.CompletedTask, _media?.LeaveAsync() ?? Task.CompletedTask, Duties.StopServingAsync(),
+            Controllers?.LeaveAsync(isToldToStop: _end is null) ?? Task.CompletedTask, _media?.LeaveAsync() ?? Task.CompletedTask, Duties.StopServingAsync(),
         ]));
     }
 

@@ -62,7 +62,7 @@ internal static class ClusterOptionsValidator
     private static IEnumerable<string> Duties(ClusterOptions options) =>
     [
         .. options.Failover.Faults(), .. options.Jobs.Faults(), .. options.Hooks.Faults(), .. options.Notify.Faults(),
-        .. options.Schedules.SelectMany(s => s.Value.Faults(s.Key, TimeProvider.System.GetUtcNow())), .. options.Checkers.SelectMany(c => c.Value.Faults(c.Key)),
+        .. options.Schedules.SelectMany(s => s.Value.Faults(s.Key)), .. options.Checkers.SelectMany(c => c.Value.Faults(c.Key)),
         .. options.Secrets.Intersect(ClusterOptions.Split(options.Notify.Webhook.Secret))
             .Select(_ => "Cluster:Notify:Webhook:Secret is the cluster's secret, and the receiver would have that; give another one."),
     ];

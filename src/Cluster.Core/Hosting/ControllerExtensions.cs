@@ -27,13 +27,14 @@ public static class ControllerExtensions
         return akka;
     }
 
-    internal static void Add(ClusterNode node, string name, Action<ControllerOptions>? configure, Func<IServiceProvider, IController> make, bool alwaysFailsOver = false)
+    internal static void Add(
+        ClusterNode node, string name, Action<ControllerOptions>? configure, Func<IServiceProvider, IController> make, bool alwaysFailsOver = false, Func<bool>? isUnfit = null)
     {
         var options = new ControllerOptions();
         configure?.Invoke(options);
         var (unread, _) = ClusterOptionsBinder.Bind(options, node.Settings.GetSection($"{Section}:{name}"));
         if (unread.AddRange(ControllerNames.Faults(name, options, node.ControllerSetups.Select(s => s.Plan.Name))) is { Length: > 0 } faults) throw new ClusterStartException(string.Join('\n', faults));
-        node.ControllerSetups = node.ControllerSetups.Add(new ControllerSetup(new ControllerPlan(name, options.HostList, options.Mode) { AlwaysFailsOver = alwaysFailsOver }, make));
+        node.ControllerSetups = node.ControllerSetups.Add(new ControllerSetup(new ControllerPlan(name, options.HostList, options.Mode) { AlwaysFailsOver = alwaysFailsOver }, make, isUnfit));
     }
 
     /// <summary>Whoever misspells a controller's name would wonder why its settings change nothing.</summary>

@@ -20,14 +20,14 @@ internal sealed class Drains(ClusterNode node, TimeProvider time) : IDrains
 
     public async Task<DrainAnswer> OrderAsync(string name, DateTimeOffset? emptyBy, CancellationToken cancel)
     {
-        if (node.Life is not { } own || own.Roster.Find(own.Self.Id) is not { State: LifeState.In }) return new DrainAnswer(false, $"{node.Options.Node.Name} is no member yet; ask another node.");
+        if (node.Life is not { Joined.IsCompleted: true, Ended.IsCompleted: false } own) return new DrainAnswer(false, $"{node.Options.Node.Name} is no member yet; ask another node.");
         try
         {
             var members = (await own.Place.ReadAsync().WaitAsync(cancel).ConfigureAwait(false)).In.ToList();
             if (members.FindLast(l => l.Name == name) is not { } life) return new DrainAnswer(false, $"{name} is no live member; members are {string.Join(", ", members.Select(l => l.Name))}.");
-            if (emptyBy is not null && members.TrueForAll(l => l.Id == life.Id || l.FreeBy is not null)) return new DrainAnswer(false, $"No other node would be left that takes rooms. Start one, or take back the order for another node.");
-            await own.Place.DrainAsync(life.Id, emptyBy).WaitAsync(cancel).ConfigureAwait(false);
-            return new DrainAnswer(true, "");
+            return await own.Place.DrainAsync(life.Id, emptyBy).WaitAsync(cancel).ConfigureAwait(false)
+                ? new DrainAnswer(true, "")
+                : new DrainAnswer(false, "No other node would be left that takes rooms. Start one, or take back the order for another node.");
         }
         catch (StoreAwayException away)
         {

@@ -58,7 +58,10 @@ internal sealed class NodeDuties : IController
 
     /// <summary>For the doctor.</summary>
     public IEnumerable<string?> Warnings =>
-        [.. _checkers.Warnings, .. _notifier?.Warnings ?? [], _worker?.Warning, _node.Life?.Roster.Live.Refusal(isAnybodyIn: true)];
+    [
+        .. _checkers.Warnings, .. _notifier?.Warnings ?? [], .. _scheduler?.Warnings ?? [], .. _node.Controllers?.Warnings ?? [],
+        _hooks?.Warning, _worker?.Warning, _node.Life?.Roster.Live.Refusal(isAnybodyIn: true),
+    ];
 
     /// <summary>Behind the program's own.</summary>
     /// <exception cref="ClusterStartException">A schedule names a job that the program does not have.</exception>
@@ -66,13 +69,15 @@ internal sealed class NodeDuties : IController
     {
         foreach (var (name, schedule) in _options.Schedules.Where(s => !JobKinds.ContainsKey(s.Value.Job.ToLowerInvariant())))
             throw new ClusterStartException($"Cluster:Schedules:{name}:Job is '{schedule.Job}'; give a kind that this program has: {string.Join(", ", JobKinds.Keys.DefaultIfEmpty("none"))}.");
-        if (JobKinds.Count + _options.Hooks.ControllerStart.Count + _options.Hooks.ControllerStop.Count > 0) ControllerExtensions.Add(_node, ControllerName, null, _ => this);
+        if (JobKinds.Count + _options.Hooks.ControllerStart.Count + _options.Hooks.ControllerStop.Count > 0)
+            ControllerExtensions.Add(_node, ControllerName, null, _ => this, isUnfit: () => _hooks!.IsUnfit);
         if (_notifier is not null) ControllerExtensions.Add(_node, Notifier.Name, null, _ => _notifier, alwaysFailsOver: true);
     }
 
     /// <summary>Before the store is asked: the hook may mount it.</summary>
     /// <exception cref="ClusterStartException">The hook has failed.</exception>
-    public Task StartAsync(ILogger log, CancellationToken stop) => (_hooks = new NodeHooks(_options.Hooks, _script, log)).StartAsync(stop);
+    public Task StartAsync(ILogger log, CancellationToken stop) =>
+        (_hooks = new NodeHooks(_options.Hooks, _script, text => Chronicle.Tell(ClusterEvent.New(ClusterEvent.Checker, _options.Node.Name, text)), log)).StartAsync(stop);
 
     /// <inheritdoc cref="Checkers.PassAsync" />
     public Task PassCheckersAsync(Action<string> waits, CancellationToken stop) => _checkers.PassAsync(waits, stop);
@@ -89,6 +94,7 @@ internal sealed class NodeDuties : IController
             await Task.Delay(AgainAfter, stop).ConfigureAwait(false);
         }
         foreach (var difference in life.Roster.Live.DifferencesTo(own)) log.Differs(difference.Key, difference.Here, difference.Cluster);
+        await _checkers.DrainAsync(life, new Drains(_node, TimeProvider.System), stop).ConfigureAwait(false);
         var intake = new JobIntake(_ledger, () => life.Roster, JobKinds.Keys, () => _worker?.Wake());
         _whileAlive.Start(intake.RunAsync, log);
         _whileAlive.Start(Chronicle.RunAsync, log);

@@ -16,7 +16,7 @@ internal sealed class CamServer(Imported imported)
         var last = keys.GroupBy(k => k.Word).ToDictionary(same => same.Key, same => same.Last());
         foreach (var key in keys.OrderBy(k => k.Word != HostsKey))
         {
-            if (last[key.Word] != key) imported.Add(key, "a later line sets it again");
+            if (last[key.Word] != key) imported.Pass(key, "a later line sets it again");
             else if (key.Value.Length == 0) imported.Add(key, "it is empty");
             else Take(key);
         }
@@ -43,7 +43,7 @@ internal sealed class CamServer(Imported imported)
                 break;
             case "cam.enabledsingleprocessinghost":
                 var name = ForeignKey.Narrow(key.Value);
-                var first = ImportedHost.Find(_hosts, name)?.Name
+                var first = (ImportedHost.Find(_hosts, name) ?? _hosts.Find(h => h.Machine.Equals(name, StringComparison.OrdinalIgnoreCase)))?.Name
                     ?? (_hosts.Count == 0 && PlainName.Is(name) ? name : throw key.Fault($"is '{key.Value}', which is none of cam.clusterHosts: {Names(_hosts)}; name one of them"));
                 imported.Add(
                     key, "controllers and jobs run on that host; on the next of the list while it is down",
@@ -53,13 +53,15 @@ internal sealed class CamServer(Imported imported)
                 imported.Add(key, "such a node announces no LAN address, and comes last for controllers", ("Node:DisableLan", key.Flag));
                 break;
             default:
-                imported.Add(key, "none of CAMServer's keys for a cluster");
+                imported.Pass(key, "none of CAMServer's keys for a cluster");
                 break;
         }
     }
 
     private static List<ImportedHost> HostsOf(ForeignKey key)
     {
+        if (key.Value.Split(" ;") is [var before, .., var last] && before.Contains(':', StringComparison.Ordinal) && last.Trim() != "" && !last.Contains(':', StringComparison.Ordinal))
+            throw key.Fault($"ends with '{last.Trim()}'; give a host its port, and begin a comment with #");
         var urls = ForeignKey.Narrow(key.Value).Split([';', ','], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(entry => UrlOf(key, entry)).ToList();
         if (urls.Count is 0 or > Imported.HostsMax) throw key.Fault($"has {urls.Count} hosts; give 1 to {Imported.HostsMax}");
         var hosts = urls.ConvertAll(url => new ImportedHost(

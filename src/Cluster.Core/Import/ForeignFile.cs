@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using System.Text.Unicode;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
 
@@ -34,7 +33,7 @@ internal sealed partial record ForeignFile(string Path, string Text)
     {
         var zeros = bytes.Index().Where(b => b.Item == 0).ToList();
         var encoding = zeros.Count > bytes.Length / 8 ? (2 * zeros.Count(z => z.Index % 2 == 0) > zeros.Count ? Encoding.BigEndianUnicode : Encoding.Unicode)
-            : Utf8.IsValid(bytes) ? Encoding.UTF8
+            : IsUtf8(bytes) ? Encoding.UTF8
             : CodePagesEncodingProvider.Instance.GetEncoding(IsShiftJis(bytes) ? ShiftJis : Western)!;
         using var reader = new StreamReader(new MemoryStream(bytes), encoding, detectEncodingFromByteOrderMarks: true);
         return reader.ReadToEnd().TrimStart('\uFEFF').TrimEnd('\u001a', '\0').ReplaceLineEndings("\n");
@@ -43,6 +42,9 @@ internal sealed partial record ForeignFile(string Path, string Text)
     public string Place(int line, int column) => $"{Path}, line {line}, column {column}";
 
     public ClusterStartException Fault(int line, int column, string what) => new(OneLine.Of($"{Place(line, column)}: {what}"));
+
+    /// <summary>A comment may be from another editor.</summary>
+    private static bool IsUtf8(byte[] bytes) => Encoding.UTF8.GetString(bytes).Split('\n', '\r').All(line => line.StartsWith('#') || !line.Contains('\uFFFD', StringComparison.Ordinal));
 
     /// <summary>Accented letters may pass for rare kanji; kana and common kanji begin with bytes that ISO-8859-1 does not use.</summary>
     private static bool IsShiftJis(byte[] bytes)
@@ -55,6 +57,6 @@ internal sealed partial record ForeignFile(string Path, string Text)
     [GeneratedRegex(@"[\uff66-\uff9f]{3}")]
     private static partial Regex NarrowKana();
 
-    [GeneratedRegex(@"[\u3000-\u30ff\uff01-\uff5e]|[\u4e00-\u9fff]{2}|(?<![a-z])[\u4e00-\u9fff](?![a-z])")]
+    [GeneratedRegex(@"[\u3000-\u30ff\uff01-\uff5e]|[\u4e00-\u9fff]{2}|(?<![a-z])[\u4e00-\u9fff](?![a-z])|[\u4e00-\u9fff][;\d]")]
     private static partial Regex Japanese();
 }

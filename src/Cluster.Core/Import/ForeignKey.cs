@@ -11,6 +11,12 @@ namespace ActorCluster.Import;
 /// <param name="Place">File, line and column.</param>
 internal sealed record ForeignKey(string Name, IReadOnlyList<string> Values, string Place)
 {
+    /// <summary>What the file calls each value; empty for one without a name.</summary>
+    public IReadOnlyList<string> Labels { get; init; } = [];
+
+    /// <summary>It belongs to something inside the file, and not to the whole.</summary>
+    public bool IsNested { get; init; }
+
     public string Value => string.Join(", ", Values);
 
     /// <summary>Whatever its case; a setter is called by what it sets.</summary>

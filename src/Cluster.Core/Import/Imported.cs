@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.RegularExpressions;
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
 
@@ -19,16 +18,17 @@ internal sealed record ImportedHost(string Name, string Machine, Dictionary<stri
     /// <summary>People write a machine with its domain and without.</summary>
     public static ImportedHost? Find(IReadOnlyList<ImportedHost> hosts, string name)
     {
-        return Only(h => Same(h.Name, name.Replace(':', '-'))) ?? Only(h => Same(h.Machine, name)) ?? Only(h => Same(Short(h.Machine), Short(name)));
+        return Only(h => Same(h.Name, name.Replace(':', '-'))) ?? Only(h => Same(h.Machine, Bare(name))) ?? Only(h => Same(Short(h.Machine), Bare(name)) || Same(h.Machine, Short(name)));
 
         ImportedHost? Only(Func<ImportedHost, bool> fits) => hosts.Where(fits).DistinctBy(h => h.Name).ToList() is [var one] ? one : null;
         static bool Same(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
-        static string Short(string host) => IPEndPoint.TryParse(host, out var at) ? $"{at.Address}" : host.Split('.', ':')[0];
+        static string Bare(string host) => NodeLink.TryParse(host, out var link) ? link.Host : host;
+        static string Short(string host) => IPAddress.TryParse(Bare(host), out _) ? Bare(host) : Bare(host).Split('.')[0];
     }
 }
 
 /// <summary>Files of other products as settings of ours.</summary>
-internal sealed partial class Imported
+internal sealed class Imported
 {
     public const int HostsMax = 1_000;
 
@@ -71,10 +71,10 @@ internal sealed partial class Imported
     {
         foreach (var (name, value) in became)
             if (value is not null) Settings[$"Cluster:{name}"] = OptionValues.Of(value).Single().Value;
-        var shown = became.Count == 0 && Secret().IsMatch($"{key.Name} {key.Value}") ? "(not shown)" : key.Value.Contains("://", StringComparison.Ordinal) ? WitnessAddress.Shown(key.Value) : key.Value;
+        var shown = key.Value.Contains("://", StringComparison.Ordinal) ? WitnessAddress.Shown(key.Value) : key.Value;
         Keys.Add(new ImportedKey(key.Name, shown, string.Join(", ", became.Select(b => $"Cluster:{b.Key}")), why));
     }
 
-    [GeneratedRegex("pass|pwd|secret|token|key|licen|credential|auth", RegexOptions.IgnoreCase)]
-    private static partial Regex Secret();
+    /// <summary>Notes an entry that becomes nothing, and whose value may be a password.</summary>
+    public void Pass(ForeignKey key, string why) => Add(bool.TryParse(key.Value, out _) ? key : key with { Values = ["(not shown)"] }, why);
 }

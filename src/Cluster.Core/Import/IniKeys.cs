@@ -11,24 +11,25 @@ internal static partial class IniKeys
         for (var i = 0; i < lines.Length; i++)
         {
             var (line, number, column) = (lines[i].Trim(), i + 1, lines[i].Length - lines[i].TrimStart().Length + 1);
-            if (line is "" or ['#' or '＃' or ';' or '!', ..] or ['/', '/', ..] or ['[', .., ']']) continue;
+            if (line is "" or ['#' or '＃' or ';' or '!', ..] or ['/', '/', ..] || Section().IsMatch(line)) continue;
             var parts = new List<string> { line };
             // A path of Windows may end with a backslash too.
-            while (parts[^1] is [.., ';' or ',' or ' ' or '=', '\\'] && i + 1 < lines.Length)
+            while (parts[^1].EndsWith('\\') && !WindowsPath().IsMatch(parts[^1]) && i + 1 < lines.Length)
             {
                 parts[^1] = parts[^1][..^1];
                 parts.Add(lines[++i].Trim());
             }
             var entry = Entry().Match(string.Concat(parts));
             if (!entry.Groups["value"].Success) throw file.Fault(number, column + entry.Length, "key=value is expected, or # before a comment.");
-            yield return new ForeignKey(entry.Groups["key"].Value, [Value(entry.Groups["value"].Value)], file.Place(number, column));
+            yield return new ForeignKey(entry.Groups["key"].Value, [Value(entry.Groups["key"].Value, entry.Groups["value"].Value)], file.Place(number, column));
         }
     }
 
-    private static string Value(string text)
+    private static string Value(string key, string text)
     {
-        text = Comment().Replace(text, "").Trim();
-        if (text is ['"', .., '"'] or ['\'', .., '\'']) text = text[1..^1];
+        // Lists are separated by semicolons, and a description may be "Rack #A".
+        var comment = key.ToLowerInvariant() switch { "cam.clusterhosts" => @"\s#.*", "cam.clusterhostsdesc" => @"\s#\s.*", _ => @"\s[#;].*" };
+        text = Quoted().Match(text.Trim()) is { Success: true } quoted ? quoted.Groups[2].Value : Regex.Replace(text, comment, "").Trim();
         // One backslash that is no escape of Java's shows that all are meant as they stand.
         return Escape().Replace(text, "").Contains('\\', StringComparison.Ordinal)
             ? text
@@ -38,9 +39,14 @@ internal static partial class IniKeys
     [GeneratedRegex(@"^(?:(?<key>[^\s=:＝]+)\s*(?:[=:＝](?<value>.*))?)?")]
     private static partial Regex Entry();
 
-    /// <summary>Not the number in "Server #1".</summary>
-    [GeneratedRegex(@"\s#(?!\d).*")]
-    private static partial Regex Comment();
+    [GeneratedRegex(@"^\[[^\]]*\]\s*([#;].*)?$")]
+    private static partial Regex Section();
+
+    [GeneratedRegex("""^(["'])([^"']*)\1(\s+[#;].*)?$""")]
+    private static partial Regex Quoted();
+
+    [GeneratedRegex(@"(=\s*[A-Za-z]:|\\[^:;=\\]*)\\$")]
+    private static partial Regex WindowsPath();
 
     [GeneratedRegex(@"\\(u[0-9a-fA-F]{4}|[\\:=#! ])")]
     private static partial Regex Escape();

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ActorCluster.Downing;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
@@ -18,7 +19,7 @@ internal sealed class Lobster(Imported imported)
         TakeNodes([.. keys.Where(k => k.Word == AddNode).Select(Node.Of)]);
         foreach (var key in keys.Where(k => k.Word != AddNode).OrderBy(k => k.Word == ExternalUrl)) // It says more than a proxy.
         {
-            if (key.Values[0].Length == 0) imported.Add(key, "it is empty");
+            if (key.Values[0].Length == 0) imported.Pass(key, "it is empty");
             else Take(key);
         }
     }
@@ -64,13 +65,15 @@ internal sealed class Lobster(Imported imported)
                 if (_receivers.Count > 100) throw key.Fault("names more than 100 receivers; give a list's address");
                 imported.Add(key, "sent through this machine's mail server, or Cluster:Notify:Mail:Server", ("Notify:Mail:To", string.Join(',', _receivers)));
                 break;
-            case "id" or "factoryid":
+            case "id" or "factoryid" when !key.IsNested:
                 imported.Node = Node.Plain(key.Value);
                 imported.Add(key, "which of the nodes this one is", ("Node:Name", imported.Node));
                 break;
+            case "port" or "heartbeat" or "maxpingretry" or "timeout":
+                imported.Add(key, "not read: where it is for fail-over, as before Lobster 4.6, set Cluster:Node:Link and the times of Cluster:Downing");
+                break;
             default:
-                // Further arguments may be passwords.
-                imported.Add(key with { Values = [key.Values[0]] }, key.Word == "addservice" ? "balancing needs no service here" : "none of Lobster's entries for a cluster");
+                imported.Pass(key, key.Word == "addservice" ? "balancing needs no service here" : "nothing here stands for it");
                 break;
         }
     }
@@ -108,6 +111,7 @@ internal sealed class Lobster(Imported imported)
         public static Node Of(ForeignKey key)
         {
             const string Form = "give name, host, retries, timeout, heartbeat interval, failover port, MASTER or SLAVE, and message port";
+            if (key.Labels.All(label => label.Length > 0)) key = key with { Values = [.. key.Values.Index().OrderBy(v => PlaceOf(key.Labels[v.Index])).Select(v => v.Item)] };
             var rest = key.Values.Skip(2).ToLookup(value => value.ToUpperInvariant() is "MASTER" or "SLAVE");
             var numbers = rest[false].ToList();
             if (key.Values is not [var name, var host, ..] || numbers.Count is not (0 or 4 or 5) || rest[true].Count() > 1) throw key.Fault($"is '{key.Value}'; {Form}");
@@ -120,5 +124,8 @@ internal sealed class Lobster(Imported imported)
 
         /// <summary>Lobster lets names have spaces and umlauts.</summary>
         public static string Plain(string name) => string.Concat(name.Select(c => c == ' ' || !char.IsAscii(c) ? '_' : c));
+
+        /// <summary>Where a value with a name belongs among the arguments: "hostName" is the host, "messagePort" the last.</summary>
+        private static int PlaceOf(string label) => Array.FindLastIndex(["name", "host|address", "retr", "timeout", "interval|heartbeat$", "port", "role", "message"], word => Regex.IsMatch(label, word, RegexOptions.IgnoreCase));
     }
 }

@@ -29,18 +29,25 @@ internal static class XmlKeys
             throw file.Fault(Math.Max(1, broken.LineNumber + skipped), Math.Max(1, broken.LinePosition), broken.Message.Split(" Line ")[0]);
         }
 
-        ForeignKey Key(XElement entry) => new(
-            NameOf(entry)!, [.. entry.DescendantsAndSelf().Where(e => !e.HasElements).Select(e => e.Value.Trim())],
-            file.Place(((IXmlLineInfo)entry).LineNumber + skipped, ((IXmlLineInfo)entry).LinePosition));
+        ForeignKey Key(XElement entry)
+        {
+            var (values, at) = (entry.DescendantsAndSelf().Where(e => !e.HasElements).ToList(), (IXmlLineInfo)entry);
+            return new(NameOf(entry)!, values.ConvertAll(e => Attribute(e, "default") ?? e.Value.Trim()), file.Place(at.LineNumber + skipped, at.LinePosition))
+            {
+                Labels = values.ConvertAll(e => Attribute(e, "name") ?? ""),
+                IsNested = entry.Parent!.Parent is not null,
+            };
+        }
     }
 
-    /// <summary>An entry that only wraps others stands for those; what a node or a service is made of belongs to it.</summary>
+    /// <summary>An entry that only wraps others stands for those; what a node is made of belongs to it.</summary>
     private static IEnumerable<XElement> Below(XElement parent) => parent.Elements().SelectMany(child =>
-        NameOf(child) is { } name && (name.StartsWith("add", StringComparison.OrdinalIgnoreCase) || !child.Descendants().Any(inner => NameOf(inner) is not null))
+        NameOf(child) is { } name && (name.Equals("addNode", StringComparison.OrdinalIgnoreCase) || !child.Descendants().Any(inner => NameOf(inner) is not null))
             ? [child]
             : Below(child));
 
-    private static string? NameOf(XElement element) => element.Name.LocalName.ToLowerInvariant() is "set" or "call"
-        ? element.Attributes().FirstOrDefault(a => a.Name.LocalName.Equals("name", StringComparison.OrdinalIgnoreCase))?.Value.Trim()
-        : null;
+    private static string? NameOf(XElement element) => element.Name.LocalName.ToLowerInvariant() is "set" or "call" ? Attribute(element, "name") : null;
+
+    private static string? Attribute(XElement element, string name) =>
+        element.Attributes().FirstOrDefault(a => a.Name.LocalName.Equals(name, StringComparison.OrdinalIgnoreCase))?.Value.Trim();
 }

@@ -19,6 +19,7 @@ internal sealed class JobLedger(StoreAddress store, StoreSession db)
     /// <summary>A job that so many nodes have died with is taken for the cause.</summary>
     public const int LossesMax = 10;
 
+    private const int LotMsMax = 60_000;
     private const string Columns = "id, kind, state, node, attempt, progress, due, since";
     private const string OfAttempt = "id = @id AND attempt = @attempt AND life = @life AND state || '' = 'Running'"; // Not by the index of states.
 
@@ -59,15 +60,20 @@ internal sealed class JobLedger(StoreAddress store, StoreSession db)
         row => new HeldJob(Guid.Parse(row.GetString(0)), row.GetInt32(1), row.GetInt64(2), row.GetBoolean(3), row.GetDouble(4)),
         $"SELECT id, attempt, life, life IN {_members}, progress FROM {_jobs} WHERE state = 'Running'");
 
-    /// <summary>Jobs of lives that are out get their old place in the queue.</summary>
+    /// <summary>Jobs of lives that are out get their old place in the queue. From the third loss on each waits by lot, so that one which kills its node is parted from the others.</summary>
     public Task<int> FreeLostAsync() => db.RunAsync($"""
         UPDATE {_jobs} SET losses = losses + 1, said = 'Its node was lost, ' || (losses + 1) || ' of {LossesMax} times.',
-            state = CASE WHEN losses + 1 < {LossesMax} THEN 'Queued' ELSE 'Failed' END, since = CASE WHEN losses + 1 < {LossesMax} THEN due ELSE {store.NowMs} END
+            state = CASE WHEN losses + 1 < {LossesMax} THEN 'Queued' ELSE 'Failed' END,
+            since = CASE WHEN losses < 2 THEN due ELSE {store.NowMs} + {(store.IsPostgres ? $"floor(random() * {LotMsMax})" : $"abs(random() % {LotMsMax})")} END
         WHERE {Free($"SELECT id FROM {_jobs} WHERE state = 'Running' AND life NOT IN {_members}")}
         """);
 
     public async Task<bool> CancelAsync(Guid id) => await db.RunAsync(
         $"UPDATE {_jobs} SET state = 'Cancelled', since = {store.NowMs} WHERE id = @id AND state IN ('Queued', 'Running')", ("id", $"{id}")).ConfigureAwait(false) > 0;
+
+    /// <summary>Some of those that wait; returns how many.</summary>
+    public Task<int> CancelAsync(string kind, int most) => db.RunAsync(
+        $"UPDATE {_jobs} SET state = 'Cancelled', since = {store.NowMs} WHERE {Free($"SELECT id FROM {_jobs} WHERE state = 'Queued' AND kind = @kind LIMIT {most}")}", ("kind", kind));
 
     public async Task<bool> RetryAsync(Guid id) => await db.RunAsync(
         $"UPDATE {_jobs} SET state = 'Queued', since = {store.NowMs}, failures = 0, losses = 0 WHERE id = @id AND state IN ('Failed', 'Cancelled')",

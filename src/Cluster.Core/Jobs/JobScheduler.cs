@@ -23,6 +23,13 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
     /// <summary>Jobs that waited when they were counted last.</summary>
     public long Queued { get; private set; }
 
+    /// <summary>For the doctor.</summary>
+    public IEnumerable<string?> Warnings =>
+    [
+        Queued < options().QueueMax ? null : "The queue of jobs is full, and schedules wait. Start a node for its kinds, or: actorcluster jobs cancel --kind KIND",
+        .. _schedules.Where(s => s.Calendar.After(TimeProvider.System.GetUtcNow()) is null).Select(s => $"Cluster:Schedules:{s.Name}:Cron never comes again. Correct it, or remove it."),
+    ];
+
     public async Task RunAsync(CancellationToken stop)
     {
         for (var trimmedAt = Stopwatch.GetTimestamp(); ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
@@ -45,7 +52,8 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
         var rows = (await line.ReadAsync(db => db.ReadAsync(
             row => ((row.GetString(0), row.GetString(1)), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(2))),
             $"SELECT name, calendar, up_to FROM {_table}")).ConfigureAwait(false)).ToDictionary();
-        var open = _schedules.Where(s => !rows.TryGetValue(s.Key, out var upTo) || s.Calendar.After(upTo) <= now).OrderBy(s => rows.GetValueOrDefault(s.Key)).ToList();
+        var open = _schedules.Where(s => !rows.TryGetValue(s.Key, out var upTo) || (s.Given.Enabled && s.Calendar.After(upTo) <= now))
+            .OrderBy(s => rows.GetValueOrDefault(s.Key)).ToList();
         if (open.Count == 0) return;
         await line.TransactAsync(async db =>
         {
@@ -101,6 +109,6 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
 
     private sealed record Schedule(string Name, ScheduleOptions Given, Calendar Calendar)
     {
-        public (string Name, string Calendar) Key => (Name, $"{Given.Cron} {Given.Zone}");
+        public (string Name, string Calendar) Key => (Name, Given.Enabled ? $"{Given.Cron} {Given.Zone}" : "");
     }
 }

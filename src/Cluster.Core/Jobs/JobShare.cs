@@ -20,6 +20,6 @@ internal sealed record JobShare(JobOptions Options, long Controller, int OnContr
         var isShort = Options.ControllerThreshold == 0 || kind.MeanMs < Options.ControllerThreshold;
         var staying = isShort && kind.Takers.Contains(Controller) ? Options.ControllerRequestSize : 0;
         if (life != Controller) return OnController < staying ? 0 : Options.AtOnce;
-        return kind.Takers.Count == 1 ? Math.Max(staying, Options.AtOnce) : staying;
+        return kind.Takers.Count == 1 ? Math.Max(Options.ControllerRequestSize, Options.AtOnce) : staying;
     }
 }

@@ -16,7 +16,7 @@ namespace ActorCluster.Jobs;
 /// <param name="meters">Told of each attempt.</param>
 internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnlyDictionary<string, Type> kinds, Func<long> controller, IServiceProvider services, Meters meters)
 {
-    /// <summary>Beyond so many, attempts that hang take the places of others.</summary>
+    /// <summary>With so many attempts that hang, the node takes no more jobs.</summary>
     private const int HungMax = 64;
     private const int TurnMax = 128;
 
@@ -68,7 +68,7 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
     private List<IGrouping<int, string>> Wanted()
     {
         var share = new JobShare(life.Roster.Live.Options.Jobs, controller(), _onController);
-        return [.. _kinds.GroupBy(kind => share.Of(life.Self.Id, kind) - Math.Max(0, _hung.Count - HungMax), kind => kind.Name).OrderBy(some => some.Key)];
+        return [.. _kinds.GroupBy(kind => share.Of(life.Self.Id, kind), kind => kind.Name).OrderBy(some => some.Key)];
     }
 
     /// <returns>Whether there was work.</returns>
@@ -94,8 +94,9 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
     private async Task LookAsync()
     {
         var (self, lead) = (life.Self.Id, controller());
-        if (!_isOffered) await line.TransactAsync(db => new JobKindTable(line.Store, db).OfferAsync(self, kinds.Keys)).ConfigureAwait(false);
-        _isOffered = true;
+        var offers = _hung.Count < HungMax;
+        if (offers != _isOffered) await line.TransactAsync(db => new JobKindTable(line.Store, db).OfferAsync(self, offers ? kinds.Keys : [])).ConfigureAwait(false);
+        _isOffered = offers;
         foreach (var (kind, (ms, count)) in _took) await line.WriteAsync(db => new JobKindTable(line.Store, db).TookAsync(kind, ms / count)).ConfigureAwait(false);
         _took.Clear();
         _kinds = await line.ReadAsync(db => new JobKindTable(line.Store, db).ReadAsync(life.Roster)).ConfigureAwait(false);

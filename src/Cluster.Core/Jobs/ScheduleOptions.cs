@@ -14,17 +14,20 @@ public sealed class ScheduleOptions
     /// <summary>Time zone, as <c>Asia/Tokyo</c>.</summary>
     public string Zone { get; set; } = "UTC";
 
+    /// <summary>False pauses it, and nothing is made up for afterwards.</summary>
+    public bool Enabled { get; set; } = true;
+
     /// <summary>What each job gets.</summary>
     public string Input { get; set; } = "";
 
     /// <summary>Times that passed while no controller ran are made up for if they are no older than this; 1 minute to 366 days.</summary>
     public TimeSpan CatchUp { get; set; } = TimeSpan.FromDays(1);
 
-    internal IEnumerable<string> Faults(string name, DateTimeOffset now)
+    internal IEnumerable<string> Faults(string name)
     {
         var key = $"Cluster:Schedules:{name}";
         if (!PlainName.Is(name)) yield return $"{key} has no plain name; {PlainName.Mend}.";
-        if (Calendar.Fault(Cron, now) is { } fault) yield return $"{key}:Cron is {fault}";
+        if (Calendar.Fault(Cron, DateTimeOffset.UnixEpoch) is { } fault) yield return $"{key}:Cron is {fault}"; // One that is over must not refuse a restart.
         if (!TimeZoneInfo.TryFindSystemTimeZoneById(Zone, out _)) yield return $"{key}:Zone is '{Zone}', which this machine does not know; give one like Asia/Tokyo, or UTC.";
         if (JobText.Fault(Input) is { } unfit) yield return $"{key}:Input {unfit}";
         if (CatchUp < TimeSpan.FromMinutes(1) || CatchUp > TimeSpan.FromDays(366)) yield return $"{key}:CatchUp is {CatchUp}; give 00:01:00 to 366.00:00:00.";

@@ -67,11 +67,12 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     /// <exception cref="StoreAwayException">The store did not answer.</exception>
     public Task<Roster> ReadAsync() => CallAsync(connection => ReadAsync(connection));
 
-    /// <summary>Writes down by when a member is to be without rooms; null: it need not be.</summary>
+    /// <summary>Writes down by when a member is to be without rooms; null: it need not be. False: no other would be left that takes them.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; it may be written.</exception>
-    public Task DrainAsync(long life, DateTimeOffset? emptyBy) => CallAsync(async connection =>
+    public Task<bool> DrainAsync(long life, DateTimeOffset? emptyBy) => CallAsync(async connection =>
     {
         await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
+        if (emptyBy is not null && !(await ReadAsync(connection, transaction).ConfigureAwait(false)).HasTakerBeside(life)) return false;
         await RunAsync(connection, transaction, $"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Lives} WHERE state = 'In')", ("life", life)).ConfigureAwait(false);
         if (emptyBy is { } by) await RunAsync(connection, transaction, $"INSERT INTO {Drains} SELECT id, @by FROM {Lives} WHERE id = @life AND state = 'In'", ("by", by.ToUnixTimeMilliseconds()), ("life", life)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);

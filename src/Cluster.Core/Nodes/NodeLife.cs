@@ -218,13 +218,13 @@ internal sealed class NodeLife : IAsyncDisposable
             var isOut = false;
             foreach (var reason in reasons.Where(r => r != OutReason.CutOff && !(_leaving && r == OutReason.Silent))) // Whoever leaves judges only the dead and frozen: without that it could not leave.
             {
-                isOut = await Place.DeclareOutAsync(life, reason, _judge.Inputs(roster, life)).ConfigureAwait(false);
+                isOut = await Place.DeclareOutAsync(life, reason, _judge.Inputs(roster, life, reason)).ConfigureAwait(false);
                 if (isOut) break;
             }
             if (!isOut && !_leaving && reasons.Contains(OutReason.CutOff)) cutOff.Add(life);
             changed |= isOut;
         }
-        if (cutOff.Count > 0) changed |= await Place.CutOffAsync(cutOff, _judge.Inputs(roster, cutOff[0])).ConfigureAwait(false);
+        if (cutOff.Count > 0) changed |= await Place.CutOffAsync(cutOff, _judge.Inputs(roster, cutOff[0], OutReason.CutOff)).ConfigureAwait(false);
         if (!changed) return Told(roster);
         return Told(await Place.BeatAsync().ConfigureAwait(false));
     }

@@ -18,5 +18,8 @@ internal sealed record Roster(string Cluster, string Settings, string SecretMark
     /// <summary>Members by the store's word, the oldest first.</summary>
     public IEnumerable<Life> In => Lives.Where(l => l.State == LifeState.In);
 
+    /// <summary>Another member takes rooms.</summary>
+    public bool HasTakerBeside(long id) => In.Any(l => l.Id != id && l.FreeBy is null);
+
     public Life? Find(long id) => Lives.FirstOrDefault(l => l.Id == id);
 }

@@ -18,5 +18,6 @@ internal interface IChannel
     /// <param name="id">The same for the same events.</param>
     /// <param name="events">One at least, the oldest first.</param>
     /// <param name="cancel">Ends it.</param>
-    Task SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel);
+    /// <returns>What went wrong although it is sent; null for nothing.</returns>
+    Task<string?> SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel);
 }

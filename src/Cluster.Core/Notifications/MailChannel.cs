@@ -14,7 +14,7 @@ internal sealed class MailChannel(MailOptions options) : IChannel
 
     public string Events => options.Events;
 
-    public async Task SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel)
+    public async Task<string?> SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel)
     {
         using var mail = new MimeMessage
         {
@@ -36,14 +36,18 @@ internal sealed class MailChannel(MailOptions options) : IChannel
         if (options.User.Length > 0) await client.AuthenticateAsync(options.User, options.Password, cancel).ConfigureAwait(false);
         await client.SendAsync(mail, cancel).ConfigureAwait(false);
         await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(false);
+        return client.Refusal;
     }
 
     private sealed class Client : SmtpClient
     {
-        /// <summary>A colleague who has left must not keep the mail from all others. Where nobody is accepted, it fails.</summary>
-        protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
-        {
-            if ((int)response.StatusCode < 500) base.OnRecipientNotAccepted(message, mailbox, response);
-        }
+        /// <summary>Names no address: the doctor's warnings are open to everybody.</summary>
+        public string? Refusal { get; private set; }
+
+        /// <summary>One full mailbox must not keep the mail from all others.</summary>
+        protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
+            Refusal ??= $"the server refuses receiver {message.To.IndexOf(mailbox) + 1} with {(int)response.StatusCode} {response.StatusCode}";
+
+        protected override void OnNoRecipientsAccepted(MimeMessage message) => throw new IOException(Refusal);
     }
 }

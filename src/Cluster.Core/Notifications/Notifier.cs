@@ -29,7 +29,7 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
     ];
 
     /// <summary>For the doctor.</summary>
-    public IEnumerable<string> Warnings => _failures.Select(f => $"Cluster:Notify:{f.Key} fails, and is tried every {options.Pause}: {f.Value}");
+    public IEnumerable<string> Warnings => _failures.Select(f => $"Cluster:Notify:{f.Key} fails: {f.Value}");
 
     public async Task RunAsync(ControllerTerm term, CancellationToken stop)
     {
@@ -94,8 +94,8 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
             limit.CancelAfter(SentWithin);
             try
             {
-                await channel.SendAsync(id, events, limit.Token).ConfigureAwait(false);
-                _failures.TryRemove(channel.Name, out _);
+                if (await channel.SendAsync(id, events, limit.Token).ConfigureAwait(false) is { } partly) _failures[channel.Name] = OneLine.Of(partly);
+                else _failures.TryRemove(channel.Name, out _);
                 return;
             }
             catch (Exception cause) when (!stop.IsCancellationRequested)

@@ -1,4 +1,6 @@
+using System.Buffers.Text;
 using System.Net.Mail;
+using System.Text;
 using ActorCluster.Downing;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
@@ -81,6 +83,9 @@ public sealed class WebhookOptions
 
     /// <inheritdoc cref="MailOptions.Events" />
     public string Events { get; set; } = string.Join(',', ClusterEvent.Kinds);
+
+    /// <summary>Libraries of Standard Webhooks write theirs in Base64, behind a mark.</summary>
+    internal byte[] Key => Secret.Split('_', 2) is ["whsec", var key] && Base64.IsValid(key) ? Convert.FromBase64String(key) : Encoding.UTF8.GetBytes(Secret);
 
     internal IEnumerable<string> Faults()
     {

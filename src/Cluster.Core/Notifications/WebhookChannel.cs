@@ -15,11 +15,11 @@ internal sealed class WebhookChannel(WebhookOptions options, TimeProvider time) 
 
     public string Events => options.Events;
 
-    public async Task SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel)
+    public async Task<string?> SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel)
     {
         var told = events.Select(e => new JsonObject { ["id"] = e.Id, ["at"] = e.At, ["kind"] = e.Kind, ["node"] = e.Node, ["text"] = e.Text });
         var (body, now) = (new JsonObject { ["events"] = new JsonArray([.. told]) }.ToJsonString(), time.GetUtcNow().ToUnixTimeSeconds());
-        var signature = HMACSHA256.HashData(Encoding.UTF8.GetBytes(options.Secret), Encoding.UTF8.GetBytes($"{id}.{now}.{body}"));
+        var signature = HMACSHA256.HashData(options.Key, Encoding.UTF8.GetBytes($"{id}.{now}.{body}"));
         using var request = new HttpRequestMessage(HttpMethod.Post, options.Url)
         {
             Content = new StringContent(body, Encoding.UTF8, "application/json"),
@@ -27,5 +27,6 @@ internal sealed class WebhookChannel(WebhookOptions options, TimeProvider time) 
         };
         using var answer = await WitnessCall.Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel).ConfigureAwait(false);
         if (!answer.IsSuccessStatusCode) throw new HttpRequestException($"The receiver answers with {(int)answer.StatusCode}.");
+        return null;
     }
 }

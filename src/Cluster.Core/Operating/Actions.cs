@@ -13,7 +13,7 @@ namespace ActorCluster.Operating;
 /// <summary>What operators can do, by name.</summary>
 internal sealed class Actions(ClusterNode node, IDrains drains, IControllers controllers, IJobs jobs, IMediaRooms places)
 {
-    private const int MoveTries = 25;
+    private const int MoveTries = 25, CancelledAtOnce = 2_000;
 
     private static readonly TimeSpan MoveAgainAfter = TimeSpan.FromMilliseconds(200);
 
@@ -32,6 +32,7 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
         "move" when asked.Number("shard", ChatRoomRegion.Shards - 1) is { } shard => MoveShard($"{shard}", Member(asked, "to")),
         "move" => MoveRoom(ChatNames.Room(asked.Needed("room")), Member(asked, "to")),
         "submit" => Submit(asked.Needed("kind"), asked.Values.GetValueOrDefault("input") ?? "", asked["id"].Length > 0 ? asked.Id("id") : Guid.CreateVersion7()),
+        "cancel" when asked["id"].Length == 0 && asked["kind"] is { Length: > 0 } kind => ($"cancel jobs {kind}", () => CancelAllAsync(kind.ToLowerInvariant())),
         "cancel" => Change(action, asked.Id("id"), jobs.CancelAsync),
         "retry" => Change(action, asked.Id("id"), jobs.RetryAsync),
         _ => throw new ArgumentException($"There is no action '{action}'; there are drain, undrain, mode, settings, switch, move, submit, cancel and retry."),
@@ -78,17 +79,10 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
 
     private async Task<Outcome> SetAsync(Func<LiveSettings, IEnumerable<KeyValuePair<string, string?>>> changes, string done)
     {
-        var after = await node.Duties.Desk.TransactAsync(db => new SettingTable(node.Store, db).ChangeAsync(live =>
-        {
-            var next = live.Changed(changes(live));
-            if (All(next, NodeMode.FrontEnd) && !All(live, NodeMode.FrontEnd)) throw new ArgumentException("No node would be left for rooms. Start one, or change another's mode first.");
-            if (All(next, NodeMode.BackEnd) && !All(live, NodeMode.BackEnd)) throw new ArgumentException("No node would be left for clients. Start one, or change another's mode first.");
-            return next;
-        })).ConfigureAwait(false);
+        var after = await node.Duties.Desk.TransactAsync(db => new SettingTable(node.Store, db).OrderAsync(changes)).ConfigureAwait(false);
         node.Life?.Wake();
-        return new(true, $"{done} The settings have version {after.Version}.");
-
-        bool All(LiveSettings settings, NodeMode mode) => Roster.In.All(l => settings.Options.Modes.GetValueOrDefault(l.Name) == mode);
+        var strangers = string.Join(", ", after.Options.NodeNames.Except(Roster.In.Select(l => l.Name), StringComparer.OrdinalIgnoreCase));
+        return new(true, $"{done} The settings have version {after.Version}{(strangers.Length > 0 ? $", and name who is no member now: {strangers}" : "")}.");
     }
 
     private Deed Switch(string name, string to, long? term)
@@ -121,6 +115,14 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
     }
 
     private Deed Submit(string kind, string input, Guid id) => ($"submit {kind}", async () => new(true, $"{await jobs.SubmitAsync(kind, input, id).ConfigureAwait(false)}"));
+
+    private async Task<Outcome> CancelAllAsync(string kind)
+    {
+        var all = 0;
+        for (var some = CancelledAtOnce; some == CancelledAtOnce; all += some)
+            some = await node.Duties.Desk.TransactAsync(db => new JobLedger(node.Store, db).CancelAsync(kind, CancelledAtOnce)).ConfigureAwait(false);
+        return new(all > 0, $"{all} jobs that waited are cancelled.");
+    }
 
     private Deed Change(string action, Guid id, Func<Guid, CancellationToken, Task<bool>> change) => ($"{action} job {id}", async () => new(
         await change(id, default).ConfigureAwait(false),

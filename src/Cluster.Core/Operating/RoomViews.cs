@@ -17,11 +17,14 @@ internal sealed class RoomViews(ClusterNode node, StoreSession db, Asked asked, 
 
     private readonly string _find = asked["find"].Length == 0 ? "" : NameForm.Of(asked["find"]);
 
+    private readonly string _node = asked["node"].Length == 0 ? ""
+        : node.Life!.Roster.Lives.FirstOrDefault(l => l.Name.Equals(asked["node"], StringComparison.OrdinalIgnoreCase))?.Name ?? throw new ArgumentException($"There is no node {asked["node"]}.");
+
     /// <summary>Those with members. Who talks to whom in private is no operator's business, so conversations are left out.</summary>
     public async Task<JsonObject> RoomsAsync()
     {
         var homes = await new HomeTable(node.Store, db, HomeTable.Shard).ReadAsync().ConfigureAwait(false);
-        var (limit, at) = (asked["node"].Length > 0 ? LookedAtMax : most + 1, node.Store.IsPostgres ? "strpos" : "instr");
+        var (limit, at) = (_node.Length > 0 ? LookedAtMax : most + 1, node.Store.IsPostgres ? "strpos" : "instr");
         var read = await db.ReadAsync(
             row => (Id: row.GetString(0), Members: row.GetInt64(1), Shard: ChatRoomRegion.ShardOf(RoomJournal.RoomOf(row.GetString(0)))),
             $"""
@@ -65,7 +68,7 @@ internal sealed class RoomViews(ClusterNode node, StoreSession db, Asked asked, 
         Home HomeOf(MediaRoom room) => new(room.Conference, room.Node, room.Life, room.Reason, homes.GetValueOrDefault(room.Conference)?.Before ?? "", room.PlacedAt);
     }
 
-    private bool IsAsked(Home? home) => asked["node"].Length == 0 || (IsThere(home) && home!.Node.Equals(asked["node"], StringComparison.OrdinalIgnoreCase));
+    private bool IsAsked(Home? home) => _node.Length == 0 || (IsThere(home) && home!.Node == _node);
 
     private bool IsThere(Home? home) => home is not null && node.Life!.Roster.Find(home.Life) is { State: LifeState.In };
 

@@ -20,6 +20,8 @@ internal sealed class LiveOptions
     /// <summary>Shards of rooms that an operator has moved, and to which node.</summary>
     public Dictionary<string, string> Pins { get; set; } = [];
 
+    public IEnumerable<string> NodeNames => [.. Modes.Keys, .. Pins.Values, .. ClusterOptions.Split(Failover.Prefer)];
+
     /// <summary>What a node's configuration says of them.</summary>
     public static LiveOptions Of(ClusterOptions options)
     {

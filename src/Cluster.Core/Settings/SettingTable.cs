@@ -22,6 +22,22 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
 
     public Task<LiveSettings> ReadAsync() => ReadAsync("");
 
+    /// <summary>What an operator wants, as <see cref="ChangeAsync"/>.</summary>
+    /// <exception cref="ArgumentException">It cannot be, or would leave the members without a node for rooms or for clients.</exception>
+    public async Task<LiveSettings> OrderAsync(Func<LiveSettings, IEnumerable<KeyValuePair<string, string?>>> changes)
+    {
+        var members = await db.ReadAsync(row => row.GetString(0), $"SELECT name FROM {store.Table("ac_life")} WHERE state = 'In'").ConfigureAwait(false);
+        return await ChangeAsync(live =>
+        {
+            var next = live.Changed(changes(live));
+            foreach (var (mode, lacking) in new[] { (NodeMode.FrontEnd, "rooms"), (NodeMode.BackEnd, "clients") })
+                if (All(next, mode) && !All(live, mode)) throw new ArgumentException($"No node would be left for {lacking}. Start one, or change another's mode first.");
+            return next;
+        }).ConfigureAwait(false);
+
+        bool All(LiveSettings settings, NodeMode mode) => members.TrueForAll(name => settings.Options.Modes.GetValueOrDefault(name) == mode);
+    }
+
     /// <summary>Inside a transaction; returns what counts afterwards.</summary>
     public async Task<LiveSettings> ChangeAsync(Func<LiveSettings, LiveSettings> change)
     {

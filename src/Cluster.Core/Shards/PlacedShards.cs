@@ -38,7 +38,7 @@ internal sealed class PlacedShards(Func<Roster> roster, TimeProvider time, Shard
 
     private List<ShardShare> Shares(IImmutableDictionary<IActorRef, IImmutableList<string>> allocations)
     {
-        var pins = (homes is null ? [] : roster().Live.Options.Pins).ToLookup(pin => pin.Value, pin => pin.Key);
+        var pins = (homes is null ? [] : roster().Live.Options.Pins).ToLookup(pin => pin.Value, pin => pin.Key, StringComparer.OrdinalIgnoreCase);
         var (shares, gone) = (new List<ShardShare>(), new List<ShardShare>());
         foreach (var (region, shards) in allocations)
         {

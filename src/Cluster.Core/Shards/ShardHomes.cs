@@ -29,7 +29,7 @@ internal sealed class ShardHomes(StoreAddress store, Chronicle chronicle)
     }
 
     private static string Why(string shard, Life now, Home? before, Roster roster) =>
-        roster.Live.Options.Pins.GetValueOrDefault(shard) == now.Name ? "an operator has moved it"
+        now.Name.Equals(roster.Live.Options.Pins.GetValueOrDefault(shard), StringComparison.OrdinalIgnoreCase) ? "an operator has moved it"
         : before is null ? "the node had the fewest shards for its capacity"
         : roster.Find(before.Life) switch
         {

@@ -1,4 +1,5 @@
 using ActorCluster.Operating;
+using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Authorization.Policy;
 using Microsoft.AspNetCore.Http;
@@ -17,6 +18,11 @@ internal sealed class CentreDoor(string policy, Func<ToolToken> tokens, Func<IOp
     public RequestDelegate Guard(Func<HttpContext, string, Task> serve) => async context =>
     {
         var (who, status, refusal) = await WhoAsync(context).ConfigureAwait(false);
+        if (who is null && context.Request.Headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal))
+        {
+            await RefusePersonAsync(context, status, refusal).ConfigureAwait(false);
+            return;
+        }
         if (who is null || !_places.Wait(0, CancellationToken.None))
         {
             if (who is not null) (status, refusal) = (StatusCodes.Status503ServiceUnavailable, $"{AtOnceMax} pages and calls are open at this node; ask later, or another node.");
@@ -26,6 +32,18 @@ internal sealed class CentreDoor(string policy, Func<ToolToken> tokens, Func<IOp
         try { await serve(context, OperatorRoute.Who(context, who)).ConfigureAwait(false); }
         finally { _places.Release(); }
     };
+
+    /// <summary>Somebody in a browser is sent to the application's sign-in, where it has one.</summary>
+    private static async Task RefusePersonAsync(HttpContext context, int status, string refusal)
+    {
+        context.Response.StatusCode = status;
+        if (status == StatusCodes.Status401Unauthorized && context.RequestServices.GetService<IAuthenticationSchemeProvider>() is { } schemes
+            && await schemes.GetDefaultChallengeSchemeAsync().ConfigureAwait(false) is not null)
+            await context.ChallengeAsync().ConfigureAwait(false);
+        if (context.Response.HasStarted) return;
+        CentreFiles.Begin(context, "text/plain");
+        await context.Response.WriteAsync(refusal).ConfigureAwait(false);
+    }
 
     private async Task<(string? Who, int Status, string Refusal)> WhoAsync(HttpContext context)
     {

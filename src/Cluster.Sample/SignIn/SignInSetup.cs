@@ -31,7 +31,9 @@ internal static class SignInSetup
             cookie.Cookie = new SharedCookie(options.Domain) { Name = "actorcluster", HttpOnly = true, SecurePolicy = CookieSecurePolicy.Always, SameSite = SameSiteMode.Lax, IsEssential = true };
             cookie.SlidingExpiration = false; // With it, whoever stays keeps for ever a role that he has lost.
             // Programs ask too: whoever is not let in is told so, and pages know where to sign in.
-            cookie.Events.OnRedirectToLogin = context => Refuse(context, StatusCodes.Status401Unauthorized);
+            cookie.Events.OnRedirectToLogin = context => context.Request.Path.Value is "/cluster" or "/cluster/"
+                ? Results.Redirect("/sign-in.html?return=/cluster").ExecuteAsync(context.HttpContext)
+                : Refuse(context, StatusCodes.Status401Unauthorized);
             cookie.Events.OnRedirectToAccessDenied = context => Refuse(context, StatusCodes.Status403Forbidden);
         });
         if (options.Oidc.IsOn) OidcSignIn.Add(authentication, options.Oidc);

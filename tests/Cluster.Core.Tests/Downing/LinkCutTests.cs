@@ -1,4 +1,5 @@
 using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Operating;
 using Akka.Actor;
 using Akka.Remote;
 using Akka.Remote.Transport;
@@ -37,6 +38,7 @@ public sealed class LinkCutTests(ITestOutputHelper output)
         await TestNet.UntilAsync("one of ann and bob began anew", () => nodes[0].Lives + nodes[1].Lives > 2, Patience);
         var (gone, left) = nodes[0].Lives > 1 ? (nodes[0], nodes[1]) : (nodes[1], nodes[0]);
         await left.ServesWithAsync(nodes[2]);
+        await left.ShowsAsync("decisions", "inputs", $"keep-majority; {gone.Name} not heard for");
         await net.SayInRoomsAsync(nodes[2]);
         await net.NotedAsync($"{gone.Name} Warning: The start waits: {left.Name} does not answer");
 

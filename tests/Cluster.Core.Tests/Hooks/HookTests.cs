@@ -47,6 +47,41 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    public async Task The_controller_leaves_a_node_whose_start_fails_and_the_last_node_drains_no_more()
+    {
+        await using var net = new TestNet(output)
+        {
+            Settings = (name, options) =>
+            {
+                options.Hooks.ControllerStart = [name == "ann" ? "/bin/false" : "/bin/true"];
+                if (name == "bob") options.Checkers["c"] = new() { Run = ["/bin/false"], Every = TimeSpan.FromHours(1), Does = CheckerDeed.Drain };
+            },
+        };
+        var nodes = await net.StartInOrderAsync("ann", "bob");
+        await nodes[1].ShowsAsync("nodes", "name drains", "bob by a checker");
+        await nodes[1].ShowsAsync("controllers", "node", "bob");
+        await nodes[1].ShowsAsync("events", "text", "Cluster:Hooks:ControllerStart fails on ann");
+        await nodes[0].CrashAsync();
+        await TestNet.UntilAsync("bob takes his share", () => !nodes[1].Get<IGatewayNode>().IsDraining);
+    }
+
+    [Fact]
+    public async Task The_next_controller_waits_for_the_slow_hook_of_a_node_that_stops()
+    {
+        await using var net = new TestNet(output)
+        {
+            Settings = (name, options) => options.Hooks = new()
+            {
+                ControllerStart = Note("leads"),
+                ControllerStop = Note("yields", after: name == "ann" ? "17" : "0"), // Longer than other work is waited for, and a term lasts.
+                Timeout = TimeSpan.FromMinutes(1),
+            },
+        };
+        Assert.Equal(0, await (await net.StartInOrderAsync("ann", "bob"))[0].StopAsync());
+        await TestNet.UntilAsync("one after the other", () => Noted, noted => noted == "ann leads1, ann yields1, bob leads2");
+    }
+
+    [Fact]
     public async Task A_start_whose_hook_hangs_is_refused_and_followed_by_its_stop()
     {
         await using var net = new TestNet(output)

@@ -73,6 +73,25 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         var waiting = await jobs.SubmitAsync(Kind);
         Assert.False((await Assert.ThrowsAsync<JobException>(() => jobs.SubmitAsync(Kind))).MayHaveTakenEffect);
         Assert.Equal(waiting, await jobs.SubmitAsync(Kind, id: waiting));
+        Assert.Equal("1 jobs that waited are cancelled.", (await nodes[0].TryAsync("cancel", $"kind={Kind}")).Reason);
+    }
+
+    [Fact]
+    public async Task A_job_runs_on_while_the_store_is_away_and_is_given_back_when_its_node_stops()
+    {
+        var ann = (await _net.StartInOrderAsync("ann"))[0];
+        var (jobs, job) = (ann.Get<IJobs>(), await RunningAsync(ann.Get<IJobs>(), "waits once"));
+        ann.CutStore();
+        await Assert.ThrowsAsync<JobException>(() => jobs.SubmitAsync(Kind));
+        await _net.NotedAsync("The store does not answer");
+        ann.HealStore();
+        await ann.ServesWithAsync();
+        await RunAsync(jobs, "");
+        Assert.Equal(job, await jobs.FindAsync(job.Id));
+
+        await ann.StopAsync();
+        await using var line = await LineAsync();
+        Assert.Equal(JobState.Queued, (await line.ReadAsync(db => new JobLedger(line.Store, db).FindAsync(job.Id)))!.State);
     }
 
     [Fact]
@@ -111,7 +130,7 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
             for (var attempt = 1; attempt <= JobLedger.LossesMax; attempt++)
             {
                 Assert.Empty(await ledger.TakeAsync(life, [Kind], 1));
-                await db.RunAsync($"UPDATE {lives} SET state = 'In'");
+                await db.RunAsync($"UPDATE {lives} SET state = 'In'; UPDATE {line.Store.Table("ac_job")} SET since = 0");
                 Assert.Single(await ledger.TakeAsync(life, [Kind], 1));
                 await ledger.EndAsync(life.Id, [(id, attempt - 1, JobEnd.Returned("late"))]);
                 await db.RunAsync($"UPDATE {lives} SET state = 'Out'");

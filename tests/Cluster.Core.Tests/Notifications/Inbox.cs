@@ -4,6 +4,7 @@ using System.Net;
 using MimeKit;
 using SmtpServer;
 using SmtpServer.ComponentModel;
+using SmtpServer.Mail;
 using SmtpServer.Protocol;
 using SmtpServer.Storage;
 
@@ -42,6 +43,7 @@ internal sealed class Inbox : IDisposable
     {
         var services = new ServiceProvider();
         services.Add(new Store(Mails));
+        services.Add(new Filter());
         var options = new SmtpServerOptionsBuilder().ServerName("localhost").Endpoint(at => at.Endpoint(new IPEndPoint(IPAddress.Loopback, _mailPort))).Build();
         _ = new SmtpServer.SmtpServer(options, services).StartAsync(_stop.Token);
     }
@@ -50,6 +52,11 @@ internal sealed class Inbox : IDisposable
     {
         _stop.Cancel();
         _http.Close();
+    }
+
+    private sealed class Filter : MailboxFilter
+    {
+        public override Task<bool> CanDeliverToAsync(ISessionContext context, IMailbox to, IMailbox from, CancellationToken cancellationToken) => Task.FromResult(to.User != "gone");
     }
 
     private sealed class Store(ConcurrentQueue<MimeMessage> mails) : MessageStore

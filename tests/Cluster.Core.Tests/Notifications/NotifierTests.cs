@@ -55,12 +55,13 @@ public sealed class NotifierTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task Text_in_a_mail_stays_text()
+    public async Task Text_in_a_mail_stays_text_and_a_receiver_who_is_gone_keeps_it_from_nobody()
     {
         using var inbox = new Inbox();
         inbox.OpenMail();
-        await new MailChannel(new() { To = "ops@example.com", Server = inbox.MailServer })
+        var warning = await new MailChannel(new() { To = "ops@example.com; gone@example.com", Server = inbox.MailServer })
             .SendAsync("id", [ClusterEvent.New(ClusterEvent.Checker, "ann", "<b>東京</b>\r\nBcc: eve@example.com")], default);
+        Assert.StartsWith("the server refuses receiver 2 with 550", warning, StringComparison.Ordinal);
         var mail = Assert.Single(inbox.Mails);
         Assert.Equal(("[ActorCluster] <b>東京</b>  Bcc: eve@example.com", 0, "text/plain"), (mail.Subject, mail.Bcc.Count, mail.Body!.ContentType.MimeType));
     }

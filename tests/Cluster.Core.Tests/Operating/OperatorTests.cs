@@ -34,7 +34,7 @@ public sealed class OperatorTests(ITestOutputHelper output)
         await ann.DoAsync("mode", "node=ann", "mode=back-end");
         await Assert.ThrowsAsync<ArgumentException>(() => ann.TryAsync("mode", "node=ann", "mode=frontend"));
         await ann.ShowsAsync("nodes", "name description mode shards", "bob 大阪 FrontEnd 0");
-        await ann.ShowsAsync(Controllers, "node", "ann");
+        await ann.ShowsAsync(Controllers, "node term", "ann 3");
         await net.SayInRoomsAsync(bob);
         Assert.Equal([new("ann", ""), new("bob", "http://bob", "大阪")], bob.Node.Nodes.ToList());
 
@@ -62,10 +62,15 @@ public sealed class OperatorTests(ITestOutputHelper output)
         await new[] { ann, bob }.SetAsync("Failover:Enabled=false");
         await ann.CrashAsync();
         await bob.ServesWithAsync();
-        await bob.ShowsAsync("decisions", "decision inputs", "ann is lost: its process has ended, says bob keep-majority; ann not heard for");
+        await bob.ShowsAsync("decisions", "decision inputs", "ann is lost: its process has ended, says bob its lock in the store was free");
         await bob.ShowsAsync(Controllers, Why, "it waits for ann");
         await bob.DoAsync("switch", "to=bob");
         await bob.ShowsAsync(Controllers, Why, "bob it was switched");
+
+        ann = (await net.StartInOrderAsync("ann"))[0];
+        await bob.StopAsync();
+        await ann.DoAsync("mode", "node=ann", "mode=controller");
+        await ann.ShowsAsync(Controllers, "node", "ann");
     }
 
     [Fact]
@@ -83,6 +88,8 @@ public sealed class OperatorTests(ITestOutputHelper output)
         var bob = (await net.StartInOrderAsync("bob"))[0];
         Assert.Equal(Affinity.User, bob.Get<IGatewayNode>().Affinity);
         Assert.Equal(new("Cluster:Affinity", "Ip", "User"), Assert.Single(bob.Status.Settings.Differences));
+
+        Assert.Contains("left for clients", (await ToolTests.RunAsync("settings", "set", "Modes:ann=BackEnd", "Modes:bob=BackEnd", "--store", net.Store)).Said, StringComparison.Ordinal);
 
         bob.CutStore();
         Assert.NotNull((await bob.Get<IOperator>().ViewAsync("overview", Asked.Nothing))["storeFault"]);

@@ -34,6 +34,7 @@ public sealed class LiveSettingsTests
     [InlineData("Times", "1", "none of the settings")]
     [InlineData("Jobs", "", "none of the settings")]
     [InlineData("Jobs:AtOnce", "-1", "give 0 to 1000")]
+    [InlineData("Jobs:Timeout", "5", "would be days")]
     [InlineData("Failover:Hours", "nights", "22:00-05:00")]
     [InlineData("Modes:<b>", "worker", "no name of a node")]
     [InlineData("Pins:256", "ann", "0 to 255")]
