@@ -14,7 +14,11 @@ return OperatingSystem.IsWindows() && args is ["--service", var folder, .. var r
 static WebApplication Build(string[] args)
 {
     // Pages are found beside the program, wherever it is started from; data is made where it is started.
-    var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, WebRootPath = Path.Combine(AppContext.BaseDirectory, "wwwroot") });
+    var builder = WebApplication.CreateBuilder(new WebApplicationOptions
+    {
+        Args = ["--hostBuilder:reloadConfigOnChange=false", .. args], // Its watcher would wake for each write to the store below that folder.
+        WebRootPath = Path.Combine(AppContext.BaseDirectory, "wwwroot"),
+    });
     builder.Logging.AddSimpleConsole(console =>
     {
         console.SingleLine = true;
@@ -47,9 +51,7 @@ static WebApplication Build(string[] args)
         .WithBeacon(builder.Configuration)
         .ConfigureLoggers(loggers =>
         {
-            loggers.ClearLoggers();
-            loggers.AddLoggerFactory();
-            loggers.WithLogFilter(filter => filter.ExcludeSourceContaining("/system/endpointManager")); // Nor is it an error when a link ends with its node.
+            loggers.AddLoggerFactory().ClearLoggers().AddLogger<AkkaLog>();
             loggers.LogLevel = Akka.Event.LogLevel.ErrorLevel; // Warnings tell of what mends itself; that a node is out is said once, by the node.
         }));
 

@@ -12,6 +12,9 @@ namespace ActorCluster.Controller;
 /// <remarks>Thread-safe.</remarks>
 internal sealed class ControllerHost : IAsyncDisposable
 {
+    /// <summary>Of more members, those that run nothing look half as often: still within <see cref="ControllerTimes.Patience"/>.</summary>
+    private const int ManyAbove = 10;
+
     private readonly ControllerTimes _times;
     private readonly NodeLife _life;
     private readonly ILogger _log;
@@ -111,7 +114,7 @@ internal sealed class ControllerHost : IAsyncDisposable
                 _log.LookFailed(cause);
                 isDone = true;
             }
-            if (isDone) await _wake.WaitAsync(_times.LookEvery).ConfigureAwait(false);
+            if (isDone) await _wake.WaitAsync(_times.LookEvery * (_life.Roster.In.Count() > ManyAbove && _seats.All(seat => seat.IsIdle) ? 2 : 1)).ConfigureAwait(false);
         }
     }
 

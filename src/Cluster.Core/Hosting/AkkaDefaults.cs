@@ -21,6 +21,8 @@ internal static class AkkaDefaults
             }
             akka {
               actor.provider = cluster
+              # Whoever slows the heartbeats is short of CPU, of which a node that idles spends a fifth on waking for this. By default it is Akka's own.
+              scheduler.tick-duration = {{Math.Clamp((long)options.Downing.Heartbeat.TotalMilliseconds / 50, 10, 50)}}ms
               remote {
                 # A node that comes back on its old address is let in at once.
                 retry-gate-closed-for = 500ms

@@ -35,6 +35,10 @@ internal sealed class JobLedger(StoreAddress store, StoreSession db)
         """,
         ("id", $"{job.Id}"), ("kind", job.Kind), ("due", job.DueAt?.ToUnixTimeMilliseconds() ?? 0), ("trace", job.Trace), ("input", job.Input))));
 
+    /// <summary>Any job waits or runs.</summary>
+    public async Task<bool> IsAnyOpenAsync() =>
+        (await db.ReadAsync(_ => true, $"SELECT 1 FROM {_jobs} WHERE state >= 'Queued' ORDER BY state LIMIT 1").ConfigureAwait(false)).Count > 0; // The others sort before these.
+
     public async Task<bool> IsAnyDueAsync(IEnumerable<string> kinds) =>
         (await db.ReadAsync(_ => true, $"SELECT 1 {Due} LIMIT 1", ("kinds", store.List(kinds))).ConfigureAwait(false)).Count > 0;
 

@@ -50,8 +50,10 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
             if (life.IsStranded) _attempts.ForEach(attempt => attempt.Stop()); // Others run them again.
             try
             {
-                if (Stopwatch.GetElapsedTime(_lookedAt) >= LookEvery) await LookAsync().ConfigureAwait(false);
-                pause = await TurnAsync(Wanted()).ConfigureAwait(false) ? SoonAfterWork : pause * 2 < LookEvery ? pause * 2 : LookEvery;
+                // One question is all that a node asks while there are no jobs.
+                var isIdle = _isOffered && _attempts.Count + _took.Count + _hung.Count == 0 && !await line.ReadAsync(db => Ledger(db).IsAnyOpenAsync()).ConfigureAwait(false);
+                if (!isIdle && Stopwatch.GetElapsedTime(_lookedAt) >= LookEvery) await LookAsync().ConfigureAwait(false);
+                pause = !isIdle && await TurnAsync(Wanted()).ConfigureAwait(false) ? SoonAfterWork : pause * 2 < LookEvery ? pause * 2 : LookEvery;
             }
             catch (StoreAwayException)
             {
