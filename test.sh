@@ -92,7 +92,7 @@ smoke() {
 # The build runs the analysers, with warnings as errors; this is the rest of what dotnet format looks at.
 nice dotnet format whitespace . --folder --exclude classic --verify-no-changes && nice dotnet format style ActorCluster.sln --no-restore --verify-no-changes --diagnostics IMPORTS &
 format=$!
-beside='^(persist.*|ask-remote|rooms|restore|placement|presence)$'
+beside='^(persist.*|ask-remote|rooms|restore|placement|presence|jobs|schedules)$'
 { smoke $(grep -Ev "$beside" <<<"$rows") & smoke $(grep -E "$beside" <<<"$rows"); wait; } | tee "$log"
 wait $format || fail "run: dotnet format ActorCluster.sln"
 runs=$(grep -c '^bench .* runs$' "$log")

@@ -110,6 +110,7 @@ export class Conference {
     else if (kind === 'placed') {
       this.node = node;
       if (node) this.streams.begin();
+      else this.streams.lose();
     }
   }
 

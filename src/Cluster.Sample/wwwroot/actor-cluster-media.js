@@ -25,7 +25,7 @@ export class ConferenceMedia {
   #shown = new Map();
   #lastSpoke = new Map();
   #turn = 0;
-  #leftBehind = 0;
+  #leftBehind = null;
   #jobs = {
     send: new Job(() => this.#send(), message => this.onTrouble('send', message)),
     receive: new Job(() => this.#receive(), message => this.onTrouble('receive', message)),
@@ -62,6 +62,12 @@ export class ConferenceMedia {
     this.#sending = null;
     if (this.#tracks.size > 0) this.#jobs.send.run();
     this.#jobs.receive.run();
+  }
+
+  /** The media server is gone: nothing is encoded for it any more. */
+  lose() {
+    this.#sending?.pc.close();
+    this.#sending = null;
   }
 
   /** Somebody sends something else, or is gone. */
@@ -181,17 +187,18 @@ export class ConferenceMedia {
   /** Others see it until they have the next. */
   #leaveBehind(sending) {
     if (!sending) return;
-    this.#leftBehind++;
+    this.#leftBehind?.pc.close();
+    this.#leftBehind = sending;
     this.#scaleCamera(sending);
     setTimeout(() => {
       sending.pc.close();
-      this.#leftBehind--;
+      if (this.#leftBehind === sending) this.#leftBehind = null;
       this.#scaleCamera(this.#sending);
     }, LEFT_BEHIND_MS);
   }
 
   /** While it is sent twice it is smaller, so that neither the processor nor the line has more to carry than before. */
-  get #cameraScale() { return this.#leftBehind > 0 ? 2 : 1; }
+  get #cameraScale() { return this.#leftBehind ? 2 : 1; }
 
   #scaleCamera(sending) {
     const sender = sending?.senders.get('camera');
