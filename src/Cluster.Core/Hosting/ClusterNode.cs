@@ -267,7 +267,8 @@ internal sealed class ClusterNode : INodeView
         if (_isTriedOut)
         {
             _waitsFor = null;
-            if (_stopping == 0) Serve(life, services.GetService<IServiceProvider>(), log, host);
+            // A program whose start fails, as at a port that is taken, must not have taken controllers and jobs.
+            (host?.ApplicationStarted ?? new CancellationToken(canceled: true)).Register(() => Serve(life, services.GetService<IServiceProvider>(), log, host));
             return;
         }
         var end = new NodeEnd(ExitCodes.Invariant, $"{_waitsFor}, for {TriedOutWithin.TotalSeconds} s", BeginsAnew: true);
@@ -277,6 +278,7 @@ internal sealed class ClusterNode : INodeView
 
     private void Serve(NodeLife life, IServiceProvider services, ILogger log, IHostApplicationLifetime? host)
     {
+        if (IsStopping) return;
         if (!ControllerSetups.IsEmpty)
         {
             var scopes = services.GetRequiredService<IServiceScopeFactory>();

@@ -126,6 +126,14 @@ internal sealed class NodeLife : IAsyncDisposable
         if (_wake.CurrentCount == 0) _wake.Release();
     }
 
+    /// <summary>The same, and waits until <see cref="Roster"/> has it; for a beat at most.</summary>
+    public async Task LookAsync()
+    {
+        var (before, since) = (_roster, Stopwatch.GetTimestamp());
+        Wake();
+        while (ReferenceEquals(_roster, before) && Stopwatch.GetElapsedTime(since) < Beat) await Task.Delay(BeatInDoubt).ConfigureAwait(false);
+    }
+
     private async Task RunAsync()
     {
         try

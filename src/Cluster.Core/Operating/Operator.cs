@@ -46,9 +46,10 @@ internal sealed class Operator(ClusterNode node, Actions actions, Audit audit) :
         }
     }
 
-    public Task<Outcome> ActAsync(string who, string action, Asked asked)
+    public async Task<Outcome> ActAsync(string who, string action, Asked asked)
     {
+        if (node.Life is { } life) await life.LookAsync().ConfigureAwait(false); // It may name a node that has just come.
         var (what, act) = actions.Read(action, asked);
-        return audit.RunAsync(who, what, act, outcome => outcome);
+        return await audit.RunAsync(who, what, act, outcome => outcome).ConfigureAwait(false);
     }
 }
