@@ -24,6 +24,7 @@ public sealed class TestNode
     private readonly ConcurrentDictionary<TestNode, bool> _isCutFrom = [];
     private volatile IHost? _host;
     private volatile ClusterNode? _node;
+    private volatile ClusterNode? _started;
     private volatile ActorSystem? _system;
     private volatile bool _isOver;
     private volatile string? _refusal;
@@ -47,8 +48,8 @@ public sealed class TestNode
     /// <summary>How often it has begun.</summary>
     public int Lives => _lives;
 
-    /// <summary>It is a member, and has the store.</summary>
-    public bool IsServing => !_isOver && !_plug.IsFrozen && _node is { State: HostState.Serving };
+    /// <summary>It is a member, has the store, and has started all that your program adds.</summary>
+    public bool IsServing => !_isOver && !_plug.IsFrozen && _node is { State: HostState.Serving } node && node == _started;
 
     /// <summary>Of its present life, like all services.</summary>
     public ActorSystem System => Get<ActorSystem>();
@@ -224,6 +225,7 @@ public sealed class TestNode
             node.Times = _cluster.Times(node.Times);
         });
         _host = builder.Build();
+        Get<IHostApplicationLifetime>().ApplicationStarted.Register(() => _started = _node);
         Interlocked.Increment(ref _lives);
         return _host;
     }
