@@ -80,7 +80,7 @@ internal sealed class ControllerWork
 
     private void Guard()
     {
-        while (!Ended.Wait(IsOver ? TimeSpan.Zero : Left < LookEvery ? Left : LookEvery))
+        while (!Ended.Wait(_isLost ? TimeSpan.Zero : TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, LookEvery.Ticks))))
         {
             if (!IsOver) continue;
             Lose();
