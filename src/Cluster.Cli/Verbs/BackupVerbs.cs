@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorCluster.Backups;
 using ActorCluster.Nodes;
+using ActorCluster.Operating;
 using ActorCluster.Persistence;
 
 namespace ActorCluster.Cli.Verbs;
@@ -26,7 +27,7 @@ internal static class BackupVerbs
         var shelf = new BackupShelf(given.GetRequiredValue(Shelf));
         var made = await Backup.MakeAsync(StoreOption.AddressOf(given), shelf, DateTimeOffset.UtcNow, default).ConfigureAwait(false);
         if (given.GetValue(Keep) is { } count) shelf.Keep(count, made);
-        return Told(given, "made", made, []);
+        return Told(given, "made", made, [], await AuditAsync(given, $"backup to {made.Folder}").ConfigureAwait(false));
     }
 
     private static async Task<int> VerifyAsync(ParseResult given)
@@ -47,15 +48,28 @@ internal static class BackupVerbs
     private static async Task<int> RestoreAsync(ParseResult given)
     {
         var backup = Backup.At(given.GetRequiredValue(One));
-        return Told(given, "restored", backup, await Restore.RunAsync(backup, StoreOption.AddressOf(given), default).ConfigureAwait(false));
+        var leftOut = await Restore.RunAsync(backup, StoreOption.AddressOf(given), default).ConfigureAwait(false);
+        return Told(given, "restored", backup, leftOut, await AuditAsync(given, $"restore of {backup.Manifest.MadeAt:u} from {backup.Folder}").ConfigureAwait(false));
     }
 
-    private static int Told(ParseResult given, string what, Backup backup, IReadOnlyList<string> leftOut)
+    /// <returns>Why it is not in the audit log; null where it is. A store that can only be read must still be saved.</returns>
+    private static async Task<string?> AuditAsync(ParseResult given, string what)
+    {
+        await using var line = new StoreLine(StoreOption.AddressOf(given));
+        try { await line.TransactAsync(db => new AuditTable(line.Store, db).WriteAsync(Guid.CreateVersion7(), $"tool of {NodeCall.Who}", "the store", what, "done.")).ConfigureAwait(false); }
+        catch (StoreAwayException away) { return away.Message; }
+        return null;
+    }
+
+    private static int Told(ParseResult given, string what, Backup backup, IReadOnlyList<string> leftOut, string? notAudited = null)
     {
         var (events, at) = (backup.Manifest.Rows.GetValueOrDefault(JournalSchema.Journal), backup.Manifest.MadeAt);
-        Output.Of(given).Show(new JsonObject { [what] = true, ["backup"] = backup.Folder, ["madeAt"] = at, ["journalRows"] = events, ["leftOut"] = Output.List(leftOut) }, people =>
+        var json = new JsonObject { [what] = true, ["backup"] = backup.Folder, ["madeAt"] = at, ["journalRows"] = events, ["leftOut"] = Output.List(leftOut) };
+        if (notAudited is not null) json["notAudited"] = notAudited;
+        Output.Of(given).Show(json, people =>
         {
             people.Line($"{what}: {backup.Folder}, with {events:N0} events up to {at:u}");
+            if (notAudited is not null) people.Line($"not in the audit log: {notAudited}");
             if (leftOut.Count > 0) people.Line($"left out, since they are not this engine's: {string.Join(", ", leftOut)}");
         });
         return 0;

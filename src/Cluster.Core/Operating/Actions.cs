@@ -60,8 +60,9 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
     private Deed Set(IReadOnlyDictionary<string, string?> changes)
     {
         if (changes.Count == 0) throw new ArgumentException("Name a setting.");
-        _ = LiveSettings.First.Changed(changes.Where(c => c.Value is not null)); // A secret under a wrong key must not reach the audit log.
-        return (WordsFor(changes), () => SetAsync(_ => changes, "All nodes follow within a second."));
+        // A secret under a wrong key, or in place of one, must not reach the audit log.
+        _ = LiveSettings.First.Changed(changes.Where(c => c.Value is not null));
+        return (WordsFor(changes.Select(c => c.Value is not null || Roster.Live.IsSet(c.Key) ? c : new("a key that is not known to be set", null))), () => SetAsync(_ => changes, "All nodes follow within a second."));
     }
 
     /// <summary>Any name has a shard: a slip would move other rooms.</summary>

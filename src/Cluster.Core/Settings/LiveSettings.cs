@@ -53,8 +53,7 @@ internal sealed class LiveSettings
         var set = Set;
         foreach (var (typed, value) in changes)
         {
-            var key = typed.Trim().Replace("__", ":", StringComparison.Ordinal);
-            if (!key.StartsWith("Cluster:", StringComparison.OrdinalIgnoreCase)) key = $"Cluster:{key}";
+            var key = KeyOf(typed);
             if (value is null)
             {
                 set = set.ContainsKey(key) ? set.Remove(key) : throw new ArgumentException($"No operator has set {key}, so there is nothing to take back.");
@@ -70,6 +69,9 @@ internal sealed class LiveSettings
         return set.SequenceEqual(Set) ? this : new(Version + 1, Cluster, Configured, set);
     }
 
+    /// <summary>By an operator.</summary>
+    public bool IsSet(string typed) => Set.ContainsKey(KeyOf(typed));
+
     /// <summary>Why a node of this release may not come in; null where it may.</summary>
     /// <param name="isAnybodyIn">Else nothing counts that others brought along.</param>
     public string? Refusal(bool isAnybodyIn) => !Faults.IsEmpty && (isAnybodyIn ? this : new(Version, "", None, Set)).Faults is { IsEmpty: false } faults
@@ -84,4 +86,7 @@ internal sealed class LiveSettings
     }
 
     private static Values Said(LiveOptions own) => None.SetItems(OptionValues.Of(own).Except(OptionValues.Of(new LiveOptions())));
+
+    private static string KeyOf(string typed) =>
+        typed.Trim().Replace("__", ":", StringComparison.Ordinal) is var key && key.StartsWith("Cluster:", StringComparison.OrdinalIgnoreCase) ? key : $"Cluster:{key}";
 }

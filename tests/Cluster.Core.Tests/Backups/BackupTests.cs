@@ -2,6 +2,7 @@ using ActorCluster.Backups;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Operating;
 using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
 using Xunit.Abstractions;
@@ -27,6 +28,7 @@ public sealed class BackupTests(ITestOutputHelper output)
         foreach (var next in new[] { $"sqlite:{net.Folder}/new place/cluster.db", $"postgres:{server.ConnectionString}", $"postgres:{server.ConnectionString};Database=second" })
         {
             var backup = (string)(await ToolTests.JsonAsync("backup", $"{net.Folder}/it's kept", "--store", store, "--keep", "2"))["backup"]!;
+            await node.ShowsAsync("audit", "what", $"backup to {backup}");
             await RefusedAsync("Stop all its nodes first", "restore", backup, "--store", store);
             await node.StopAsync();
             await RefusedAsync("nothing is written over", "restore", backup, "--store", store);
@@ -35,6 +37,7 @@ public sealed class BackupTests(ITestOutputHelper output)
 
             await (node = net.Start("ann", store.Split(':', 2)[1])).ServesWithAsync();
             await net.SayInRoomsAsync(node);
+            await node.ShowsAsync("audit", "what", "restore of");
         }
 
         Assert.Equal(["[]", "[\"my own\"]", "[]"], leftOut);

@@ -46,6 +46,9 @@ public sealed class OperatorTests(ITestOutputHelper output)
         Assert.Equal(["room10", "room11"], await ann.SeeAsync("rooms", "room", "after=room/room1", "limit=2"));
         await net.SayInRoomsAsync(ann);
         await bob.ShowsAsync("audit", "who through what outcome", "olga ann switch node-controller to ann not done");
+        var slip = new Asked(new Dictionary<string, string?> { ["my password"] = null });
+        await Assert.ThrowsAsync<ArgumentException>(() => ann.Get<IOperator>().ActAsync("olga", "settings", slip));
+        await bob.ShowsAsync("audit", "what outcome", "reset a key that is not known to be set refused");
     }
 
     [Fact]
