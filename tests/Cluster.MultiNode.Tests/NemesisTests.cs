@@ -23,6 +23,10 @@ public sealed class NemesisTests(ITestOutputHelper output)
         Assert.InRange((await RunAsync("--scenario", "stranded", "--nodes", "2")).GetProperty("maxMs").GetInt64(), 2_000, 20_000);
 
     [Fact]
+    public async Task Two_that_lose_only_their_link_stay_and_are_reported() =>
+        Assert.InRange((await RunAsync("--scenario", "one-link")).GetProperty("maxMs").GetInt64(), 2_000, 20_000);
+
+    [Fact]
     public void One_seed_is_one_plan()
     {
         static string Of(int seed)

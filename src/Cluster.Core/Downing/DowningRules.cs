@@ -12,6 +12,11 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
 {
     public static readonly DowningRules Default = new(new KeepMajority());
 
+    private static readonly TimeSpan SparedFor = TimeSpan.FromSeconds(1.5);
+
+    /// <summary>Who stays where only its link to one other member is cut, and the resolver favours neither.</summary>
+    public Func<Life, bool> IsSpared { get; init; } = static _ => false;
+
     /// <summary>How many witnesses have answered within a time.</summary>
     public Func<TimeSpan, int> WitnessesSeen { get; init; } = static _ => 0;
 
@@ -50,7 +55,9 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
     {
         if (members.All(isHeard)) return Side.First; // Who is missed has not entered, and is no rival.
         var allVote = !members.Any(m => m.Has(Role));
-        return Resolver.Wait(new Side([.. members.Select(m => new SideMember(m.Name, isHeard(m), allVote || m.Has(Role), m.Zone))], WitnessesSeen(cutFor)));
+        var yields = members.Count > 2 && members.Where(m => !isHeard(m)).ToList() is [var only] && IsSpared(only);
+        var wait = Resolver.Wait(new Side([.. members.Select(m => new SideMember(m.Name, isHeard(m), allVote || m.Has(Role), m.Zone))], WitnessesSeen(cutFor)));
+        return yields && wait == Side.First ? SparedFor : wait;
     }
 
     private static string Letters(string name) => string.Concat(name.Where(char.IsLetterOrDigit));

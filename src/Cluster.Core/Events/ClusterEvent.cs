@@ -7,9 +7,9 @@ namespace ActorCluster.Events;
 /// <param name="Text">One line for people.</param>
 internal sealed record ClusterEvent(string Id, string Kind, string Node, string Text)
 {
-    public const string In = "in", Out = "out", Lost = "lost", Failover = "failover", Store = "store", Checker = "checker", Schedule = "schedule";
+    public const string In = "in", Out = "out", Lost = "lost", Link = "link", Failover = "failover", Store = "store", Checker = "checker", Schedule = "schedule";
 
-    public static readonly string[] Kinds = [In, Out, Lost, Failover, Store, Checker, Schedule];
+    public static readonly string[] Kinds = [In, Out, Lost, Link, Failover, Store, Checker, Schedule];
 
     /// <summary>By the store's clock, once it is kept there.</summary>
     public DateTimeOffset At { get; init; }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorCluster.Downing;
 using ActorCluster.Leases;
+using ActorCluster.Links;
 using ActorCluster.Shards;
 using Akka.Configuration;
 
@@ -26,24 +27,20 @@ internal static class AkkaDefaults
               remote {
                 # A node that comes back on its old address is let in at once.
                 retry-gate-closed-for = 500ms
-                # On a new link with TLS, answers may lie unsent until something else arrives: DotNetty hands over the first frame without telling that the read is complete, for which the batching of writes waits.
                 transport-failure-detector {
                   heartbeat-interval = {{(long)(0.4 * options.Downing.Heartbeat.TotalMilliseconds)}}ms
                   # After an outage of the network the kernel may try an old connection again only after half a minute; a new one is there at once.
                   acceptable-heartbeat-pause = {{(long)options.Downing.HeartbeatPause.TotalMilliseconds + 2_000}}ms
                 }
+                # Under this name Akka.Remote.Hosting sets addresses.
                 dot-netty.tcp {
+                  transport-class = "{{typeof(LinkTransport).AssemblyQualifiedName}}"
                   hostname = "{{link.Host}}"
                   port = {{link.Port}}
-                  enable-ssl = true
-                  connection-timeout = 3s
-                  # On few cores more threads only wake each other.
-                  server-socket-worker-pool { pool-size-min = 1, pool-size-factor = 0.25 }
-                  client-socket-worker-pool { pool-size-min = 1, pool-size-factor = 0.25 }
+                  # A member is dialled again and again for so long, and messages to it wait. The resolver has decided long before, unless the store is away.
+                  connection-timeout = {{15_000 + 5 * (long)options.Downing.StableAfter.TotalMilliseconds}}ms
                   # The coordinator of 256 shards of several types sends its whole state in one message.
                   maximum-frame-size = 4MiB
-                  send-buffer-size = 4MiB
-                  receive-buffer-size = 4MiB
                 }
               }
               cluster {
@@ -71,6 +68,6 @@ internal static class AkkaDefaults
                 phases.before-service-unbind.timeout = {{5_000 + (long)options.Hooks.ControllerStopsWithin.TotalMilliseconds}}ms
               }
             }
-            """)).WithFallback(ConfigurationFactory.ParseString(StopGate.Config)).WithFallback(ShardRegions.Config);
+            """)).WithFallback(ShardRegions.Config);
     }
 }

@@ -9,14 +9,11 @@ using ActorCluster.Diagnosis;
 using ActorCluster.Downing;
 using ActorCluster.Events;
 using ActorCluster.Import;
-using ActorCluster.Media;
-using ActorCluster.Media.Janus;
+using ActorCluster.Links;
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
-using ActorCluster.Placement;
 using ActorCluster.Presence;
 using ActorCluster.Settings;
-using ActorCluster.Shards;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.DependencyInjection;
@@ -35,11 +32,7 @@ internal sealed class ClusterNode : INodeView
     private static readonly ConditionalWeakTable<AkkaConfigurationBuilder, ClusterNode> s_nodes = [];
 
     private readonly ImmutableArray<string> _ignored;
-    private readonly ChatRoomSettings _roomSettings;
-    private readonly RoomJournal _roomJournal;
-    private readonly PresenceStore _presenceStore;
     private readonly Lazy<Task> _stopped;
-    private readonly StopGate _gate = new();
     private ImmutableArray<IChatFront> _fronts = [];
     private volatile NodeLife? _life;
     private volatile NodeEnd? _end;
@@ -47,30 +40,22 @@ internal sealed class ClusterNode : INodeView
     private ActorSystem? _system;
     private Cluster? _cluster;
     private volatile bool _isTriedOut;
-    private volatile MediaKeeper? _media;
     private int _stopping;
 
     public ClusterNode(ClusterOptions options, ImmutableArray<string> ignored)
     {
         (Options, _ignored, Store) = (options, ignored, StoreLocation.Of(options.Store) with { Reach = options.Store.Reach });
         Secret = new ClusterSecret(options.Secrets);
+        Ways = new LinkWays(Secret, () => _life is { Joined.IsCompleted: true } life ? life.Roster.Lives : [], address => _life?.Suspect(address));
         Times = NodeTimes.Of(options.Downing, Store.IsPostgres) with { StoreMissedMax = options.Node.FrozenMax };
-        _roomSettings = new ChatRoomSettings
-        {
-            AskTimeout = options.Limits.AskTimeout,
-            PassivateAfter = options.Limits.PassivateAfter,
-            JournalAge = options.Retention.JournalAge,
-            JournalRows = options.Retention.JournalRows,
-        };
-        (_roomJournal, _presenceStore) = (new RoomJournal(Store), new PresenceStore(Store));
         Duties = new NodeDuties(this);
-        Chat = new ChatHost(this, _roomSettings, _roomJournal) { Meters = Duties.Meters };
+        Regions = new NodeRegions(this);
         ControllerTimes = Store.IsPostgres ? ControllerTimes.Postgres : ControllerTimes.Default;
         ControllerTimes = ControllerTimes with { SwitchWithin = ControllerTimes.SwitchWithin + options.Hooks.ControllerStopsWithin };
         _stopped = new Lazy<Task>(() => Task.WhenAll(
         [
             .. _fronts.Select(front => front.StopAsync(_end?.Reason ?? "this node stops")),
-            Controllers?.LeaveAsync(isToldToStop: _end is null) ?? Task.CompletedTask, _media?.LeaveAsync() ?? Task.CompletedTask, Duties.StopServingAsync(),
+            Controllers?.LeaveAsync(isToldToStop: _end is null) ?? Task.CompletedTask, Regions.StopServingAsync(), Duties.StopServingAsync(),
         ]));
     }
 
@@ -84,27 +69,22 @@ internal sealed class ClusterNode : INodeView
 
     public NodeDuties Duties { get; }
 
+    public NodeRegions Regions { get; }
+
     public StoreAddress Store { get; }
 
     public ClusterSecret Secret { get; }
+
+    public LinkWays Ways { get; }
 
     /// <summary>To be changed before the actor system starts.</summary>
     public NodeTimes Times { get; set; }
 
     /// <summary>Serves once this node is a member.</summary>
-    public ChatHost Chat { get; }
+    public ChatHost Chat => Regions.Chat;
 
     /// <summary>What messages carry.</summary>
-    public FileStore Files => _roomJournal.Files;
-
-    /// <summary>This node hosts rooms.</summary>
-    public bool HasChatRooms { get; set; }
-
-    /// <summary>This node hosts conferences.</summary>
-    public bool HasConferences { get; set; }
-
-    /// <summary>This node hosts presence.</summary>
-    public bool HasPresence { get; set; }
+    public FileStore Files => Regions.Journal.Files;
 
     /// <inheritdoc cref="Times" />
     public ControllerTimes ControllerTimes { get; set; }
@@ -165,9 +145,6 @@ internal sealed class ClusterNode : INodeView
         }
     }
 
-    /// <summary>Nobody can give a room such a name.</summary>
-    private string OwnRoom => $"\u0001{Options.Node.Name}";
-
     /// <summary>The node that <c>WithClusterNode</c> gave an actor system.</summary>
     /// <exception cref="InvalidOperationException">It was given none.</exception>
     public static ClusterNode Of(AkkaConfigurationBuilder akka) =>
@@ -205,7 +182,6 @@ internal sealed class ClusterNode : INodeView
     /// <summary>Waits until nothing of this life runs any more, so that the next may take its place.</summary>
     public async Task StopAsync()
     {
-        _gate.Open();
         if (_system is { WhenTerminated.IsCompleted: false }) await CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClrExitReason.Instance).ConfigureAwait(false);
         await Duties.EndAsync().ConfigureAwait(false);
     }
@@ -219,8 +195,8 @@ internal sealed class ClusterNode : INodeView
         Duties.AddControllers();
         ControllerExtensions.RefuseUnknown(Settings, ControllerSetups);
         _cluster = Cluster.Get(system);
-        if (!_cluster.SelfAddress.Protocol.EndsWith("ssl.tcp", StringComparison.Ordinal))
-            throw new ClusterStartException("akka.remote.dot-netty.tcp.enable-ssl is off, so whoever reaches this node's link would be in. Remove the setting: links are encrypted by Cluster:Secret.");
+        if (Ways.Transport is null || system.Settings.Config.GetStringList("akka.remote.enabled-transports").Count > 1)
+            throw new ClusterStartException("akka.remote names a transport of its own, which would not ask for Cluster:Secret. Remove transport-class and enabled-transports.");
         var stop = host?.ApplicationStopping ?? CancellationToken.None;
         _fronts = [.. services.GetService<IEnumerable<IChatFront>>() ?? []];
         log.Starts(Options.Node.Name, StoreLocation.Describe(Store), _cluster.SelfAddress.ToString());
@@ -230,18 +206,17 @@ internal sealed class ClusterNode : INodeView
         Chat.FormerNames = former.Renamed;
         await Duties.PassCheckersAsync(waits => Waits(log, waits), stop).ConfigureAwait(false);
         _waitsFor = null;
-        var rehearsed = HasChatRooms ? Rehearsal.RunAsync(system, OwnRoom, _roomJournal) : Task.CompletedTask;
+        var rehearsed = Regions.RehearseAsync(system);
         var life = NewLife(system, services.GetService<ISplitBrainResolver>(), rehearsed, log);
         system.ActorOf(Props.Create(() => new CrashEvidence(life.Suspect, life.Shunned)), "crash-evidence");
         system.ActorOf(Props.Create<RemovalEcho>(), "removal-echo");
-        life.StoreWentBack += _roomJournal.WentBack;
-        _roomJournal.IsAway = () => life.StoreFault is not null || Doctor is { IsUnfenced: true };
+        life.StoreWentBack += Regions.Journal.WentBack;
+        Regions.Journal.IsAway = () => life.StoreFault is not null || Doctor is { IsUnfenced: true };
         StopInOrder(system, life, host);
-        _gate.Guard(system, _cluster);
-        host?.ApplicationStopping.Register(_gate.Open);
         Shards = new ShardCensus(system);
         _life = life;
         life.Start();
+        Duties.Live(life, log);
         _ = EndWithLifeAsync(system, life, host);
         await Task.WhenAny(life.Joined, life.Ended).WaitAsync(stop).ConfigureAwait(false);
         if (!life.Joined.IsCompleted)
@@ -251,18 +226,13 @@ internal sealed class ClusterNode : INodeView
         }
         await Duties.EnterAsync(life, log, stop).ConfigureAwait(false);
         await rehearsed.ConfigureAwait(false);
-        Chat.Start(
-            system,
-            HasChatRooms ? await ChatRoomRegion.StartAsync(system, _roomSettings, _roomJournal, NewPlacement(new ShardHomes(Store, Duties.Chronicle)), Chat.Notice).ConfigureAwait(false) : null,
-            HasPresence ? await PresenceRegion.StartAsync(system, _roomSettings.Role, _presenceStore, NewPlacement()).ConfigureAwait(false) : null,
-            HasConferences ? await ConferenceRegion.StartAsync(system, _roomSettings, _roomJournal, NewPlacement(), Chat.Notice, MediaOf(services)).ConfigureAwait(false) : null);
+        await Regions.StartAsync(system, services).ConfigureAwait(false);
         Doctor = new Doctor(
             system, life, Store, [ChatRoomRegion.TypeName, PresenceRegion.TypeName, ConferenceRegion.TypeName],
             members => SettingsExam.OfAkka(system.Settings.Config, members.Count).Concat(SettingsExam.OfDowning(Options.Downing, Rules.Resolver, members))
                 .Append(Backups?.Failure).Concat(Duties.Warnings).OfType<string>(), log);
         await Doctor.StartAsync(Times.ExaminedEvery).ConfigureAwait(false);
-        if (HasChatRooms) Files.KeepTidy();
-        if (HasConferences) Keep(system, services, life);
+        Regions.Keep(system, services, life);
         _isTriedOut = await TryOutAsync(life, host).ConfigureAwait(false);
         if (_isTriedOut)
         {
@@ -303,9 +273,7 @@ internal sealed class ClusterNode : INodeView
         {
             try
             {
-                if (HasChatRooms) await Chat.StandingAsync(OwnRoom, "").ConfigureAwait(false);
-                if (HasPresence) await Chat.PresenceOfAsync([Options.Node.Name]).ConfigureAwait(false);
-                if (HasConferences) await Chat.StandingAsync(ConferenceKey.Of(Options.Node.Name), "").ConfigureAwait(false);
+                await Regions.CallEachAsync().ConfigureAwait(false);
                 return true;
             }
             catch (HostException slow)
@@ -321,9 +289,6 @@ internal sealed class ClusterNode : INodeView
 
     /// <summary>Where the actor system of a life is; null: it is no member any more, or not known yet.</summary>
     public string? AddressOf(long life) => _life?.Roster.Find(life) is { State: LifeState.In } known ? known.Address : null;
-
-    /// <summary>Spreads the shards of one region over the cluster.</summary>
-    public PlacedShards NewPlacement(ShardHomes? homes = null) => new(() => _life?.Roster ?? Roster.Empty, TimeProvider.System, homes);
 
     /// <summary>This node's own failure detector hears a member.</summary>
     public bool Hears(Life life) => life.State == LifeState.In && _life is { } own && (life.Id == own.Self.Id || own.IsHeard(life));
@@ -346,7 +311,7 @@ internal sealed class ClusterNode : INodeView
     {
         Witnesses = new Witnesses(Options.Downing.WitnessList, log);
         system.RegisterOnTermination(Witnesses.Dispose);
-        Rules = DowningRules.Of(Options.Downing, own) with { WitnessesSeen = Witnesses.SeenWithin };
+        Rules = DowningRules.Of(Options.Downing, own) with { WitnessesSeen = Witnesses.SeenWithin, IsSpared = life => Options.Downing.Strict && life.Id == Duties.ControllerLife };
         var place = MeetingPlace.At(Store, Times);
         var self = ActorCluster.Nodes.Life.Of(_cluster!, Options.Node.Name).With(Options);
         return new NodeLife(system, place, self, new Joining(system, _cluster!, place, self, Rules.Shared(Options.Downing), Secret.Marks, Options, warm), Rules, Times, log);
@@ -368,25 +333,8 @@ internal sealed class ClusterNode : INodeView
             if (Controllers is { } controllers) await controllers.DisposeAsync().ConfigureAwait(false);
             await Chat.DisposeAsync().ConfigureAwait(false);
             await life.DisposeAsync().ConfigureAwait(false);
-            await _roomJournal.DisposeAsync().ConfigureAwait(false);
-            await _presenceStore.DisposeAsync().ConfigureAwait(false);
+            await Regions.EndAsync().ConfigureAwait(false);
             await Duties.EndAsync().ConfigureAwait(false);
-            return Akka.Done.Instance;
-        });
-    }
-
-    /// <summary>Null in a program without <see cref="ClusterServices"/>.</summary>
-    private ConferenceMedia? MediaOf(IDependencyResolver services) => services.GetService<IMediaRooms>() is { } places ? new ConferenceMedia(places, life => AddressOf(life) is not null) : null;
-
-    /// <summary>Where this node has a media server, others reach it from now on.</summary>
-    private void Keep(ActorSystem system, IDependencyResolver services, NodeLife life)
-    {
-        if (services.GetService<IMediaServer>() is not { } server || server is JanusMediaServer { IsOn: false } || services.GetService<IMediaRooms>() is not { } places) return;
-        var keeper = _media = new MediaKeeper(server, places, Chat, Chat.Tell, life.Self.Id, () => life.Roster.Find(life.Self.Id)?.FreeBy, services.GetService<ILoggerFactory>().CreateLogger<MediaKeeper>());
-        system.ActorOf(Props.Create(() => new MediaKeeperActor(keeper)), MediaKeeperActor.Name);
-        CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseServiceStop, "media-ends", async () =>
-        {
-            await keeper.DisposeAsync().ConfigureAwait(false);
             return Akka.Done.Instance;
         });
     }
@@ -405,7 +353,6 @@ internal sealed class ClusterNode : INodeView
         if (end.ExitCode == ExitCodes.Left) return;
         if (!life.Joined.IsCompleted) return; // Whoever started it stops it.
         EndWith(end, host);
-        _gate.Open();
         _cluster!.Down(_cluster.SelfAddress);
         await Task.WhenAny(system.WhenTerminated, Task.Delay(TimeSpan.FromSeconds(2))).ConfigureAwait(false);
         await CoordinatedShutdown.Get(system).Run(CoordinatedShutdown.ClusterDowningReason.Instance).ConfigureAwait(false);

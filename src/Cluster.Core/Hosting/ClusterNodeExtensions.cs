@@ -5,7 +5,6 @@ using ActorCluster.Import;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using Akka.Hosting;
-using Akka.Remote.Transport.DotNetty;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -46,7 +45,7 @@ public static class ClusterNodeExtensions
             .AddHocon(AkkaDefaults.For(options), HoconAddMode.Append)
             .WithClusterJournal(node.Store)
             .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(system, [.. ChatRoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types]))
-            .AddSetup(new DotNettySslSetup(node.Secret.Certificate, suppressValidation: false, requireMutualAuthentication: true, (shown, _, _, _, _) => node.Secret.IsOurs(shown)))
+            .AddSetup(node.Ways)
             .WithActors(async (system, _, services) => await node.StartAsync(system, services).ConfigureAwait(false));
     }
 
@@ -54,7 +53,7 @@ public static class ClusterNodeExtensions
     /// <inheritdoc cref="WithPresence" path="/exception" />
     public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka)
     {
-        ClusterNode.Of(akka).HasChatRooms = true;
+        ClusterNode.Of(akka).Regions.HasChatRooms = true;
         return akka;
     }
 
@@ -62,7 +61,7 @@ public static class ClusterNodeExtensions
     /// <inheritdoc cref="WithPresence" path="/exception" />
     public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka)
     {
-        ClusterNode.Of(akka).HasConferences = true;
+        ClusterNode.Of(akka).Regions.HasConferences = true;
         return akka;
     }
 
@@ -70,7 +69,7 @@ public static class ClusterNodeExtensions
     /// <exception cref="InvalidOperationException"><see cref="WithClusterNode"/> was not called before.</exception>
     public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka)
     {
-        ClusterNode.Of(akka).HasPresence = true;
+        ClusterNode.Of(akka).Regions.HasPresence = true;
         return akka;
     }
 }

@@ -35,7 +35,7 @@ public sealed class DowningOptions
     /// <summary>How many of the witnesses a side must see, 1 to their number.</summary>
     public int WitnessQuorum { get; set; } = 1;
 
-    /// <summary>keep-oldest and keep-referee: the losing side stops, even where no other goes on.</summary>
+    /// <summary>keep-oldest and keep-referee: the losing side stops, even where no other goes on. With any strategy: no broken link is led through a third node.</summary>
     public bool Strict { get; set; }
 
     /// <summary>How often a node asks each other one whether it is there; 100 ms to half of <see cref="HeartbeatPause"/>.</summary>

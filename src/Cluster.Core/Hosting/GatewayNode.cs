@@ -61,7 +61,8 @@ internal sealed class GatewayNode(ClusterNode node, IControllers controllers) : 
             [.. Lives.OrderBy(l => l.Place).Select(l => new MemberStatusLine(l.Name, l.Place, StatusOf(l), node.Hears(l), l.Address[(l.Address.LastIndexOf('@') + 1)..], l.Url, l.Why, Sick: false) { EmptyBy = l.EmptyBy })],
             [.. (counts?.Shards ?? []).GroupBy(s => (s.Type, Owner: NameAt(s.Node))).Select(g => new ShardStatusLine(g.Key.Type, g.Key.Owner, g.Sum(s => s.Count))).Where(s => s.Count > 0).OrderBy(s => s.Type, StringComparer.Ordinal).ThenBy(s => s.Owner, StringComparer.Ordinal)],
             [.. controllers.Status], node.WaitsFor is { } waits ? [waits] : [], node.Life?.Decisions ?? [], node.End?.Reason, counts?.Entities ?? 0, 0,
-            node.Witnesses?.Status ?? [], [], new SettingsStatus(Live.Version, node.Duties.Intake.IsCompleted ? Live.DifferencesTo(LiveOptions.Of(_options)) : []), 0, [], 0, (node.Rules.Resolver as OwnResolver)?.Fault)
+            node.Witnesses?.Status ?? [], node.Duties.Detours?.Status ?? [],
+            new SettingsStatus(Live.Version, node.Duties.Intake.IsCompleted ? Live.DifferencesTo(LiveOptions.Of(_options)) : []), 0, [], 0, (node.Rules.Resolver as OwnResolver)?.Fault)
         {
             Findings = Findings,
         };

@@ -3,6 +3,7 @@ using ActorCluster.Controller;
 using ActorCluster.Events;
 using ActorCluster.Hooks;
 using ActorCluster.Jobs;
+using ActorCluster.Links;
 using ActorCluster.Nodes;
 using ActorCluster.Notifications;
 using ActorCluster.Persistence;
@@ -12,7 +13,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>What a life of a node runs beside its rooms: jobs, hooks, checkers, notifications. <see cref="ClusterNode"/> calls its steps from the top down.</summary>
+/// <summary>What a life of a node runs beside its rooms: jobs, hooks, checkers, detours, notifications. <see cref="ClusterNode"/> calls its steps from the top down.</summary>
 internal sealed class NodeDuties : IController
 {
     /// <summary>The controller that runs schedules and hooks, and whose node the settings of jobs mean.</summary>
@@ -56,10 +57,16 @@ internal sealed class NodeDuties : IController
     /// <summary>There once the node is in.</summary>
     public Task<JobIntake> Intake => _intake.Task;
 
+    /// <summary>Null before the node looks for others, and where it takes none.</summary>
+    public Detours? Detours { get; private set; }
+
+    /// <summary>Who runs <see cref="ControllerName"/>; 0 for nobody.</summary>
+    public long ControllerLife => RowOf(ControllerName)?.Life ?? 0;
+
     /// <summary>For the doctor.</summary>
     public IEnumerable<string?> Warnings =>
     [
-        .. _checkers.Warnings, .. _notifier?.Warnings ?? [], .. _scheduler?.Warnings ?? [], .. _node.Controllers?.Warnings ?? [],
+        .. _checkers.Warnings, .. _notifier?.Warnings ?? [], .. _scheduler?.Warnings ?? [], .. _node.Controllers?.Warnings ?? [], .. Detours?.Warnings ?? [],
         _hooks?.Warning, _worker?.Warning, _node.Life?.Roster.Live.Refusal(isAnybodyIn: true),
     ];
 
@@ -81,6 +88,13 @@ internal sealed class NodeDuties : IController
 
     /// <inheritdoc cref="Checkers.PassAsync" />
     public Task PassCheckersAsync(Action<string> waits, CancellationToken stop) => _checkers.PassAsync(waits, stop);
+
+    /// <summary>The node looks for the others.</summary>
+    public void Live(NodeLife life, ILogger log)
+    {
+        if (_options.Downing.Strict) return;
+        _whileAlive.Start((Detours = new Detours(life, _node.Ways, _node.Ways.Transport!, _options.Downing.Heartbeat, Chronicle.Tell, log)).RunAsync, log);
+    }
 
     /// <summary>The node is in, and has no regions yet: it brings its settings, and gets the cluster's.</summary>
     public async Task EnterAsync(NodeLife life, ILogger log, CancellationToken stop)
@@ -108,7 +122,7 @@ internal sealed class NodeDuties : IController
     {
         _whileServing.Start(stop => _checkers.RunAsync(life, new Drains(_node, TimeProvider.System), leave, stop), log);
         if (_notifier is not null) _whileServing.Start(stop => _notifier.WatchStoreAsync(life, IsFirstToTell, Chronicle, stop), log);
-        if (JobKinds.Count > 0) _whileServing.Start((_worker = new JobWorker(life, _ledger, JobKinds, () => RowOf(ControllerName)?.Life ?? 0, services, Meters)).RunAsync, log);
+        if (JobKinds.Count > 0) _whileServing.Start((_worker = new JobWorker(life, _ledger, JobKinds, () => ControllerLife, services, Meters)).RunAsync, log);
         Meters.Show("node.serving", "node", "1 while this node is a member and has the store.", () => _node.State == HostState.Serving ? 1 : 0);
         Meters.Show("node.findings", "finding", "Faults and warnings of the doctor.", () => _node.Doctor?.Findings.Length ?? 0);
         Meters.Show("members.heard", "node", "Members that this node hears, itself too.", () => life.Roster.In.Count(life.IsHeard));

@@ -35,7 +35,7 @@ public static class PlacedRegionExtensions
             var settings = ClusterShardingSettings.Create(config, system.Settings.Config.GetConfig(config.GetString("coordinator-singleton")));
             registry.Register<TKey>(shardOptions.Role is { } role && !Cluster.Get(system).SelfRoles.Contains(role)
                 ? await sharding.StartProxyAsync(typeName, role, messageExtractor).ConfigureAwait(false)
-                : await sharding.StartAsync(typeName, entityPropsFactory(system, registry, resolver), settings, messageExtractor, node.NewPlacement(), shardOptions.HandOffStopMessage ?? PoisonPill.Instance).ConfigureAwait(false));
+                : await sharding.StartAsync(typeName, entityPropsFactory(system, registry, resolver), settings, messageExtractor, node.Regions.NewPlacement(), shardOptions.HandOffStopMessage ?? PoisonPill.Instance).ConfigureAwait(false));
         });
     }
 }

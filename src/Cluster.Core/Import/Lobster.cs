@@ -57,7 +57,7 @@ internal sealed class Lobster(Imported imported)
                 break;
             case "emailbylogin" or "emailbylogoff" or "emailbylostconnection":
                 var kind = key.Word switch { "emailbylogin" => ClusterEvent.In, "emailbylogoff" => ClusterEvent.Out, _ => ClusterEvent.Lost };
-                if (!key.Flag) _mailed.Remove(kind);
+                if (!key.Flag) _mailed.RemoveAll(mailed => mailed == kind || (mailed, kind) is (ClusterEvent.Link, ClusterEvent.Lost));
                 imported.Add(key, $"whether '{kind}' is mailed, once for the whole cluster", ("Notify:Mail:Events", string.Join(',', _mailed)));
                 break;
             case "addemail":

@@ -32,8 +32,15 @@ internal sealed class LifeWatch
                 life.Pulse, life.State,
                 life.Pulse == seen.Pulse ? seen.PulseAt : now,
                 life.State == seen.State ? seen.StateAt : now,
-                hears ? null : seen.UnheardAt ?? now);
+                hears ? null : seen.UnheardAt ?? now,
+                !hears && seen.IsExpected);
         }
+    }
+
+    /// <summary>A way to it was found: its silence counts from now. Only once until it is heard, so that ways which carry nothing put off no verdict for ever.</summary>
+    public void Expect(long life)
+    {
+        if (_lives.TryGetValue(life, out var seen) && seen is { UnheardAt: not null, IsExpected: false }) _lives[life] = seen with { UnheardAt = _last, IsExpected = true };
     }
 
     /// <summary>Since its pulse changed last.</summary>
@@ -45,5 +52,5 @@ internal sealed class LifeWatch
     /// <summary>Since it is not heard; null while it is.</summary>
     public TimeSpan? UnheardFor(Life life) => _lives.TryGetValue(life.Id, out var seen) && seen.UnheardAt is { } since ? _last - since : null;
 
-    private readonly record struct Seen(long Pulse, LifeState State, TimeSpan PulseAt, TimeSpan StateAt, TimeSpan? UnheardAt);
+    private readonly record struct Seen(long Pulse, LifeState State, TimeSpan PulseAt, TimeSpan StateAt, TimeSpan? UnheardAt, bool IsExpected = false);
 }

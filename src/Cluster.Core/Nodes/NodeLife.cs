@@ -26,6 +26,7 @@ internal sealed class NodeLife : IAsyncDisposable
     private readonly Departures _departures;
     private readonly Judge _judge;
     private readonly ConcurrentDictionary<string, long> _suspects = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<long, bool> _expected = [];
     private readonly SemaphoreSlim _wake = new(0);
     private readonly TaskCompletionSource _joined = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource<NodeEnd> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -97,6 +98,9 @@ internal sealed class NodeLife : IAsyncDisposable
         _suspects[address.ToString()] = Stopwatch.GetTimestamp();
         Wake();
     }
+
+    /// <inheritdoc cref="LifeWatch.Expect" />
+    public void Expect(Life life) => _expected[life.Id] = true;
 
     /// <summary>A member takes this life for gone. With the store its row says whether it is; without, this is the only word that it will get.</summary>
     public void Shunned(Address by)
@@ -214,6 +218,7 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <summary>Declares out whom the rules and the store let it; returns the rows after that.</summary>
     private async Task<Roster> JudgeAsync(Roster roster)
     {
+        foreach (var expected in _expected.Where(_expected.TryRemove)) _judge.Watch.Expect(expected.Key);
         var verdicts = _judge.Look(roster, IsHeard, IsSuspect, Now);
         if (_judge.Stops is { } why && !_leaving) End(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true));
         var changed = false;

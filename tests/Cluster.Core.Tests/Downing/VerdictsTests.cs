@@ -58,6 +58,31 @@ public sealed class VerdictsTests
         Assert.Equal(verdicts, string.Join(' ', told.Select(v => $"{v.Life.Name}:{string.Join(',', v.Reasons)}")));
     }
 
+    [Fact]
+    public void A_detour_puts_off_the_verdict_once()
+    {
+        var (roster, watch) = (Rows.Of("ann bob carl"), new LifeWatch());
+        for (var second = 0; second <= 10; second++)
+        {
+            watch.Saw(roster, l => l.Name != "bob", TimeSpan.FromSeconds(second));
+            if (second >= 2) watch.Expect(roster.Find("bob").Id);
+        }
+        Assert.Equal(TimeSpan.FromSeconds(8), watch.UnheardFor(roster.Find("bob")));
+    }
+
+    [Theory]
+    // Bob is the controller. Whom the one misses who acts first, and whom the other.
+    [InlineData("ann bob carl", "ann", "bob")]
+    [InlineData("ann bob carl", "bob", "ann carl")]
+    [InlineData("ann bob", "bob", "ann")]
+    public void A_controller_that_is_spared_outlasts_one_cut_link_but_no_split(string rows, string firstMisses, string otherMisses)
+    {
+        var rules = DowningRules.Default with { IsSpared = l => l.Name == "bob" };
+        Assert.True(Wait(otherMisses) - Wait(firstMisses) >= TimeSpan.FromSeconds(1));
+
+        TimeSpan? Wait(string missed) => rules.Wait(Rows.Of(rows).Lives, l => !Names(missed).Contains(l.Name), TimeSpan.Zero);
+    }
+
     [Theory]
     // Since when, in seconds, ann has not heard each of the others, and since when one is heard again: whom she may cut off at second 10.
     [InlineData("dora:2 eve:2", Nobody, "dora eve")]

@@ -1,12 +1,23 @@
 using System.Net;
 using System.Net.Sockets;
+using ActorCluster.Hosting;
 using Akka.Actor;
+using Akka.Hosting;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Hosting;
 
 public sealed class HandshakeTests(ITestOutputHelper output)
 {
+    [Fact]
+    public async Task A_transport_that_knows_nothing_of_the_secret_is_refused()
+    {
+        const string Open = "akka.remote.dot-netty.tcp.transport-class = \"Akka.Remote.Transport.DotNetty.TcpTransport, Akka.Remote\"";
+        await using var net = new TestNet(output) { With = akka => akka.AddHocon(Open, HoconAddMode.Prepend) };
+        Assert.Equal(ExitCodes.Refused, await net.Start("ann").Ended.WaitAsync(TestCluster.Patience));
+        await net.NotedAsync("Remove transport-class");
+    }
+
     [Fact]
     public async Task A_peer_that_vanishes_in_the_middle_of_a_handshake_stops_nobody()
     {
@@ -18,8 +29,7 @@ public sealed class HandshakeTests(ITestOutputHelper output)
         ann.System.ActorSelection($"{ann.Node.Life!.Self.Address[..(ann.Node.Life.Self.Address.LastIndexOf(':') + 1)]}{((IPEndPoint)listener.LocalEndpoint).Port}/user/anybody").Tell("hello", ActorRefs.NoSender);
         using (await listener.AcceptTcpClientAsync()) { } // As of a process that is killed while it is frozen.
 
-        await net.NotedAsync("TLS handshake failed");
-        await TestNet.UntilAsync("Akka wants to stop the system", () => CoordinatedShutdown.Get(ann.System).ShutdownReason is not null, TimeSpan.FromSeconds(5));
+        await net.NotedAsync("No link to");
         await net.JoinRoomsAsync(ann);
         await net.SayInRoomsAsync(ann);
         Assert.Equal(0, await ann.StopAsync());

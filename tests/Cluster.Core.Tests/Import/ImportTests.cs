@@ -34,7 +34,7 @@ public sealed class ImportTests
                 "Downing:Heartbeat=00:00:00.5000000", "Downing:HeartbeatPause=00:00:02", "Downing:SilentAfter=00:00:08", "Downing:StableAfter=00:00:03", "Downing:Strategy=keep-referee",
                 "Downing:Strict=true", "Downing:Witnesses=http://127.0.0.1:1/", "Failover:AtShutdown=false", "Failover:Enabled=true", "Failover:Prefer=NC,WN1", "Hosts=WN1,NC",
                 "Jobs:ControllerRequestSize=10", "Jobs:ControllerThreshold=5000", "Jobs:EnableLoadbalance=true", "Node:Link=lob1:2320", "Node:Mode=Controller", "Node:Name=NC",
-                "Notify:Mail:Events=out,lost,failover,store,checker,schedule", "Notify:Mail:To=ops@example.com",
+                "Notify:Mail:Events=out,lost,link,failover,store,checker,schedule", "Notify:Mail:To=ops@example.com",
             ],
             told["settings"]!.AsObject().Select(s => $"{s.Key["Cluster:".Length..]}={s.Value}"));
         Assert.Equal(16, told["keys"]!.AsArray().Count);

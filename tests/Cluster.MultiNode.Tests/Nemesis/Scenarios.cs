@@ -10,6 +10,7 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
     private readonly Random _random = new(options.Seed);
+    private int _linksCut;
 
     /// <summary>Each takes the node whose turn it is, and leaves all healed. What must not happen is thrown as <see cref="InvalidOperationException"/>.</summary>
     public static IReadOnlyDictionary<string, Func<Scenarios, int, Task<TimeSpan>>> All { get; } = new Dictionary<string, Func<Scenarios, int, Task<TimeSpan>>>
@@ -19,6 +20,8 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
         ["silent-oldest"] = async (s, _) => await s.DuringAsync("isolate", (await s.ByAgeAsync())[0]),
         ["frozen-owner"] = (s, node) => s.DuringAsync("pause", node),
         ["links-cut"] = (s, node) => s.DuringAsync("links-drop", node),
+        ["one-link"] = (s, node) => s.OneLinkAsync(node),
+        ["one-link-restarts"] = (s, node) => s.OneLinkAsync(node, s.RestartsAsync),
         ["store-cut"] = (s, node) => s.DuringAsync("store-drop", node),
         ["stranded"] = (s, node) => s.DuringAsync("strand", node),
         ["all-killed"] = (s, _) => s.AllKilledAsync(),
@@ -50,6 +53,62 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
         }
         await Await.UntilAsync("it is back", Limit, async () => (await ByAgeAsync()).Contains(node), arena.Nodes[node].DescribeAsync);
         return await LivesAsync(except: node) == others ? took : throw new InvalidOperationException("A node began anew to which nothing was done.");
+    }
+
+    /// <summary>Two nodes lose each other, and nobody else: in silence, one way, or with resets.</summary>
+    private async Task<TimeSpan> OneLinkAsync(int node, Func<int, Task>? meanwhile = null)
+    {
+        var (lives, begun, kind) = (await LivesAsync(), Stopwatch.GetTimestamp(), _linksCut++ % 3);
+        var heal = await arena.Network.CutAsync(node, new(Traffic.Links, kind == 1 ? Way.In : Way.Both, Reset: kind == 2, Peers: [(node + 1) % arena.Nodes.Count]));
+        TimeSpan took;
+        try
+        {
+            took = Stopwatch.GetElapsedTime(begun) + await ServedAsync(Stopwatch.GetTimestamp());
+            await ReportedAsync(true);
+            await Task.Delay(ActorCluster.Nodes.NodeTimes.Default.StableAfter);
+            await AllStayAsync(lives);
+            if (meanwhile is not null) await meanwhile(node);
+            lives = await LivesAsync();
+        }
+        finally
+        {
+            await heal();
+        }
+        await ReportedAsync(false);
+        await AllStayAsync(lives);
+        return took;
+
+        Task ReportedAsync(bool isSo) => Await.UntilAsync(
+            $"{(isSo ? "a" : "no")} broken link is reported", Limit, async () => await InTheMiddleAsync() is not null == isSo, arena.Nodes[node].DescribeAsync);
+    }
+
+    /// <summary>An end of the broken link is killed and comes back; of four or more, then the node in the middle.</summary>
+    private async Task RestartsAsync(int end)
+    {
+        await RestartAsync(end);
+        if (arena.Nodes.Count > 3) await RestartAsync(await InTheMiddleAsync() ?? throw new InvalidOperationException("No broken link is reported."));
+
+        async Task RestartAsync(int node)
+        {
+            var others = await LivesAsync(except: node);
+            await arena.KillAsync(node);
+            await AllStayAsync(others, node);
+            await arena.StartAsync(node);
+            await arena.Nodes[node].ReadyAsync(Limit);
+            await SpreadAsync();
+            await AllStayAsync(others, node);
+        }
+    }
+
+    private async Task<int?> InTheMiddleAsync() => (
+        from status in (await Task.WhenAll(arena.Nodes.Select(n => n.StatusAsync()))).OfType<JsonElement>()
+        from link in status.GetProperty("brokenLinks").EnumerateArray()
+        select (int?)arena.Nodes.Index().First(n => n.Item.Name == link.GetProperty("relayedThrough").GetString()).Index).FirstOrDefault();
+
+    private async Task AllStayAsync(string lives, int except = -1)
+    {
+        await ServedAsync(Stopwatch.GetTimestamp());
+        if (await LivesAsync(except) is var now && now != lives) throw new InvalidOperationException($"Lives have changed from {lives} to {now}.");
     }
 
     private async Task<TimeSpan> AllKilledAsync()

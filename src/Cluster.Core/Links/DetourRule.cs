@@ -1,0 +1,23 @@
+using ActorCluster.Nodes;
+
+namespace ActorCluster.Links;
+
+/// <summary>Whom a node asks to pass on its connections.</summary>
+internal static class DetourRule
+{
+    /// <summary>Who has lost more links has a fault of its own, or is on one side of a split: that is for the resolver.</summary>
+    public const int BrokenMax = 3;
+
+    private const int AskedAtOnce = 3;
+
+    /// <param name="roster">The rows.</param>
+    /// <param name="self">Who asks.</param>
+    /// <param name="broken">Lives that it does not reach directly.</param>
+    /// <param name="turn">Each asks the next few.</param>
+    public static IEnumerable<Life> Helpers(Roster roster, long self, IReadOnlyCollection<long> broken, long turn)
+    {
+        if (broken.Count > BrokenMax) return [];
+        var all = roster.In.Where(l => l.Id != self && !broken.Contains(l.Id)).ToList();
+        return Enumerable.Range(0, Math.Min(AskedAtOnce, all.Count)).Select(i => all[(int)((turn * AskedAtOnce + i) % all.Count)]);
+    }
+}
