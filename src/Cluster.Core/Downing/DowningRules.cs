@@ -14,8 +14,8 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
 
     private static readonly TimeSpan SparedFor = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>Who stays where only its link to one other member is cut, and the resolver favours neither.</summary>
-    public Func<Life, bool> IsSpared { get; init; } = static _ => false;
+    /// <summary>Who stays where only its link to one other member is cut, and the resolver favours neither; null where nobody does.</summary>
+    public Func<Life, bool>? IsSpared { get; init; }
 
     /// <summary>How many witnesses have answered within a time.</summary>
     public Func<TimeSpan, int> WitnessesSeen { get; init; } = static _ => 0;
@@ -55,9 +55,10 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
     {
         if (members.All(isHeard)) return Side.First; // Who is missed has not entered, and is no rival.
         var allVote = !members.Any(m => m.Has(Role));
-        var yields = members.Count > 2 && members.Where(m => !isHeard(m)).ToList() is [var only] && IsSpared(only);
         var wait = Resolver.Wait(new Side([.. members.Select(m => new SideMember(m.Name, isHeard(m), allVote || m.Has(Role), m.Zone))], WitnessesSeen(cutFor)));
-        return yields && wait == Side.First ? SparedFor : wait;
+        if (IsSpared is null || members.Count < 3) return wait;
+        // All later sides move too, or one with several bad links would come before those who spare it.
+        return wait == Side.First && !members.Any(m => !isHeard(m) && IsSpared(m)) ? wait : wait + SparedFor;
     }
 
     private static string Letters(string name) => string.Concat(name.Where(char.IsLetterOrDigit));

@@ -311,7 +311,7 @@ internal sealed class ClusterNode : INodeView
     {
         Witnesses = new Witnesses(Options.Downing.WitnessList, log);
         system.RegisterOnTermination(Witnesses.Dispose);
-        Rules = DowningRules.Of(Options.Downing, own) with { WitnessesSeen = Witnesses.SeenWithin, IsSpared = life => Options.Downing.Strict && life.Id == Duties.ControllerLife };
+        Rules = DowningRules.Of(Options.Downing, own) with { WitnessesSeen = Witnesses.SeenWithin, IsSpared = Options.Downing.Strict ? life => life.Id == Duties.ControllerLife : null };
         var place = MeetingPlace.At(Store, Times);
         var self = ActorCluster.Nodes.Life.Of(_cluster!, Options.Node.Name).With(Options);
         return new NodeLife(system, place, self, new Joining(system, _cluster!, place, self, Rules.Shared(Options.Downing), Secret.Marks, Options, warm), Rules, Times, log);

@@ -76,8 +76,8 @@ internal sealed partial class Detours(NodeLife life, LinkWays ways, LinkTranspor
         var detour = _detours[peer.Id] = new Detour(peer, through, _detours.GetValueOrDefault(peer.Id)?.Since ?? Stopwatch.GetTimestamp());
         ways.Lead(At(peer), At(through));
         life.Expect(peer);
-        // Of a link that the peer has dialled only Akka.Remote knows whose it is. One that lives beats five times in that time.
-        foreach (var link in transport.Links.Where(l => l.SilentFor > 2 * heartbeat)) link.HangUp();
+        // A link that lives beats five times in that time.
+        foreach (var link in transport.Links.Where(l => l.SilentFor > 2 * heartbeat && (!l.IsDialled || Leads(l, peer)))) link.HangUp();
         Begins(log, TextOf(detour));
         // Both ends tell of it, and a link may come and go.
         var id = FormattableString.Invariant($"link-{Math.Min(peer.Id, life.Self.Id)}-{Math.Max(peer.Id, life.Self.Id)}-{TimeProvider.System.GetUtcNow():yyyyMMddHH}");
@@ -96,10 +96,12 @@ internal sealed partial class Detours(NodeLife life, LinkWays ways, LinkTranspor
     {
         _detours.TryRemove(detour.To.Id, out _);
         ways.Straighten(At(detour.To));
-        foreach (var link in transport.Links.Where(l => l.IsDetour && LinkWays.KeyOf(l.RemoteAddress) == LinkWays.KeyOf(At(detour.To)))) link.HangUp();
+        foreach (var link in transport.Links.Where(l => l.IsDetour && Leads(l, detour.To))) link.HangUp();
     }
 
-    private string TextOf(Detour detour) => $"{life.Self.Name} reaches {detour.To.Name} only through {detour.Through.Name}. Mend the network between the two.";
+    private string TextOf(Detour detour) => $"{life.Self.Name} reaches {detour.To.Name} only through {detour.Through.Name}. Mend the network between the two before you stop that node.";
+
+    private static bool Leads(Link link, Life to) => LinkWays.KeyOf(link.RemoteAddress) == LinkWays.KeyOf(At(to));
 
     private static Address At(Life life) => Address.Parse(life.Address);
 

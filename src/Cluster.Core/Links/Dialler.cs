@@ -17,8 +17,9 @@ internal sealed class Dialler(Connector connector, LinkWays ways, CancellationTo
     /// </remarks>
     /// <param name="peer">Whom.</param>
     /// <param name="within">After which Akka.Remote would give up by itself, and never close what came later.</param>
+    /// <param name="abandoned">Nobody wants it any more.</param>
     /// <exception cref="InvalidAssociationException">Why the last try has failed.</exception>
-    public async Task<(Connection Connection, bool IsDetour)> DialAsync(Address peer, TimeSpan within)
+    public async Task<(Connection Connection, bool IsDetour)> DialAsync(Address peer, TimeSpan within, Task abandoned)
     {
         var (member, since) = (ways.MemberAt(LinkWays.KeyOf(peer)), Stopwatch.GetTimestamp());
         while (true)
@@ -30,7 +31,10 @@ internal sealed class Dialler(Connector connector, LinkWays ways, CancellationTo
                 if (IsOver() || ways.To(peer) != through) await limit.CancelAsync().ConfigureAwait(false);
             try
             {
-                return (await dialled.ConfigureAwait(false), through is not null);
+                var connection = await dialled.ConfigureAwait(false);
+                if (!abandoned.IsCompleted) return (connection, through is not null);
+                connection.Dispose();
+                throw new OperationCanceledException();
             }
             catch (Exception cause) when (Connection.IsBreak(cause))
             {
@@ -44,7 +48,8 @@ internal sealed class Dialler(Connector connector, LinkWays ways, CancellationTo
             }
         }
 
-        bool IsOver() => stop.IsCancellationRequested || Stopwatch.GetElapsedTime(since) > within * 0.9 || (member is not null && ways.MemberAt(LinkWays.KeyOf(peer))?.Id != member.Id);
+        bool IsOver() => stop.IsCancellationRequested || abandoned.IsCompleted || Stopwatch.GetElapsedTime(since) > within * 0.9
+            || (member is not null && ways.MemberAt(LinkWays.KeyOf(peer))?.Id != member.Id);
     }
 
     /// <summary>Whether a connection to a node can be made now: directly, or through another.</summary>

@@ -19,7 +19,7 @@ internal static class Frames
     {
         var reader = new SequenceReader<byte>(bytes);
         if (!reader.TryReadLittleEndian(out int length)) return null;
-        if (length < 0 || length > bytesMax) throw new InvalidDataException($"a frame has {(uint)length} bytes, and maximum-frame-size is {bytesMax}");
+        if (length < 0 || length > bytesMax) throw new InvalidDataException($"a frame has {(uint)length} bytes, more than maximum-frame-size");
         if (!reader.TryReadExact(length, out var frame)) return null;
         bytes = reader.UnreadSequence;
         return frame.ToArray();

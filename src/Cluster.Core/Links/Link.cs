@@ -21,6 +21,9 @@ internal sealed class Link(Connection connection, Address local, Address remote)
     private long _unsentBytes;
     private long _heardAt = Environment.TickCount64;
 
+    /// <summary>By this node. Whose the others are only Akka.Remote knows.</summary>
+    public bool IsDialled { get; init; }
+
     /// <summary>This node has dialled it through another.</summary>
     public bool IsDetour { get; init; }
 
@@ -41,6 +44,14 @@ internal sealed class Link(Connection connection, Address local, Address remote)
     {
         _unsent.Writer.TryComplete();
         _hungUp.TrySetResult();
+    }
+
+    /// <summary>A little later, since an owner that stops in good order has a last word.</summary>
+    public async Task HangUpAfterAsync(Task abandoned)
+    {
+        await Task.WhenAny(abandoned, _hungUp.Task).ConfigureAwait(false);
+        await _hungUp.Task.WaitAsync(LastFramesWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        HangUp();
     }
 
     /// <summary>Carries frames until the connection is closed.</summary>

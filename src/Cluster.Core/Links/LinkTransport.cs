@@ -5,6 +5,7 @@ using System.Security.Authentication;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;
+using Akka.Remote;
 using Akka.Remote.Transport;
 
 namespace ActorCluster.Links;
@@ -15,6 +16,9 @@ internal sealed class LinkTransport : Transport
     /// <summary>Callers that have not shown the secret yet.</summary>
     private const int StrangersMax = 1_000;
 
+    /// <summary>Akka.Remote wraps a message after it has measured it.</summary>
+    private const int WrapBytes = 16;
+
     private static readonly TimeSpan AgainAfter = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan WarnEvery = TimeSpan.FromMinutes(1);
 
@@ -23,6 +27,7 @@ internal sealed class LinkTransport : Transport
     private readonly SemaphoreSlim _strangers = new(StrangersMax);
     private readonly LinkWays _ways;
     private readonly Connector _connector;
+    private readonly DialOwners _owners;
     private TcpListener? _listener;
     private Address _self = Address.AllSystems;
     private long _warnsAt;
@@ -32,8 +37,9 @@ internal sealed class LinkTransport : Transport
         (System, Config, SchemeIdentifier) = (system, config, "ssl.tcp");
         MaximumPayloadBytes = config.GetByteSize("maximum-frame-size", null)!.Value;
         _ways = system.Settings.Setup.Get<LinkWays>().Value;
-        _connector = new Connector(_ways.Secret, MaximumPayloadBytes, config.GetBoolean("dns-use-ipv6") ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork);
+        _connector = new Connector(_ways.Secret, MaximumPayloadBytes + WrapBytes, config.GetBoolean("dns-use-ipv6") ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork);
         Dialler = new Dialler(_connector, _ways, _stop.Token);
+        system.EventStream.Subscribe(_owners = new DialOwners(((ExtendedActorSystem)system).Provider), typeof(DisassociatedEvent));
         _ways.Transport = this;
     }
 
@@ -47,6 +53,7 @@ internal sealed class LinkTransport : Transport
     {
         var host = Config.GetString("hostname");
         _listener = new TcpListener(host.Length == 0 ? IPAddress.Any : await _connector.ResolveAsync(host, _stop.Token).ConfigureAwait(false), Config.GetInt("port"));
+        if (_listener.LocalEndpoint is IPEndPoint at && at.Address.Equals(IPAddress.IPv6Any)) _listener.Server.DualMode = true;
         _listener.Start();
         _self = AddressOf(
             Config.GetString("public-hostname") is { Length: > 0 } name ? name : host,
@@ -58,9 +65,11 @@ internal sealed class LinkTransport : Transport
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
-        var (connection, isDetour) = await Dialler.DialAsync(remoteAddress, Config.GetTimeSpan("connection-timeout")).ConfigureAwait(false);
-        var link = new Link(connection, _self, remoteAddress) { IsDetour = isDetour };
+        var abandoned = _owners.Add(remoteAddress);
+        var (connection, isDetour) = await Dialler.DialAsync(remoteAddress, Config.GetTimeSpan("connection-timeout"), abandoned).ConfigureAwait(false);
+        var link = new Link(connection, _self, remoteAddress) { IsDialled = true, IsDetour = isDetour };
         _ = RunAsync(link, first: null);
+        _ = link.HangUpAfterAsync(abandoned);
         return link;
     }
 
@@ -80,8 +89,9 @@ internal sealed class LinkTransport : Transport
             {
                 var takes = await taker.WaitAsync(_stop.Token).ConfigureAwait(false);
                 var socket = await listener.AcceptSocketAsync(_stop.Token).ConfigureAwait(false);
-                if (_strangers.Wait(0)) _ = Task.Run(() => AnswerAsync(socket, takes));
-                else socket.Dispose();
+                if (_strangers.CurrentCount == 0) Warn($"{StrangersMax} callers of this node's link show no secret, and members wait behind them. Close the port to strangers.");
+                await _strangers.WaitAsync().ConfigureAwait(false); // A stop ends them all.
+                _ = Task.Run(() => AnswerAsync(socket, takes));
             }
             catch (Exception cause) when (Connection.IsBreak(cause))
             {

@@ -74,6 +74,7 @@ public sealed class VerdictsTests
     // Bob is the controller. Whom the one misses who acts first, and whom the other.
     [InlineData("ann bob carl", "ann", "bob")]
     [InlineData("ann bob carl", "bob", "ann carl")]
+    [InlineData("ann bob carl dora eve", "bob", "ann carl")]
     [InlineData("ann bob", "bob", "ann")]
     public void A_controller_that_is_spared_outlasts_one_cut_link_but_no_split(string rows, string firstMisses, string otherMisses)
     {

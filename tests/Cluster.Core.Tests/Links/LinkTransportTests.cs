@@ -5,6 +5,7 @@ using System.Net.Sockets;
 using ActorCluster.Links;
 using ActorCluster.Nodes;
 using Akka.Actor;
+using Akka.Remote;
 using Akka.Remote.Transport;
 using Akka.Remote.Transport.DotNetty;
 using Akka.TestKit.TestActors;
@@ -48,7 +49,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_dial_that_hangs_takes_the_way_that_is_found_meanwhile()
+    public async Task A_dial_that_hangs_does_not_fail_where_a_way_is_found_meanwhile()
     {
         using var mute = new TcpListener(IPAddress.Loopback, 0);
         mute.Start();
@@ -62,11 +63,11 @@ public sealed class LinkTransportTests : IAsyncLifetime
     [Fact]
     public async Task What_is_watched_is_not_forgotten_while_one_member_cannot_dial_another()
     {
-        var (ann, bob, nobody) = (Start(), Start(), new Address("tcp", "links", "127.0.0.1", 1));
+        var (ann, bob) = (Start(), Start());
         _members.Add(bob.Life);
         await WatchAsync("first");
 
-        ann.Ways.Lead(bob.Address, nobody);
+        ann.Ways.Lead(bob.Address, Start(secret: new(["another"])).Address);
         Assert.Single(ann.Transport.Links).HangUp();
         await TestCluster.UntilAsync("ann has dialled in vain", () =>
         {
@@ -81,6 +82,23 @@ public sealed class LinkTransportTests : IAsyncLifetime
             bob.System.ActorOf(Props.Empty, name);
             Assert.True(await (await ann.System.ActorSelection($"{bob.Address}/user/{name}").ResolveOne(Patience)).GracefulStop(Patience));
         }
+    }
+
+    [Fact]
+    public async Task A_dial_that_Akka_has_given_up_leaves_no_link_behind()
+    {
+        var (ann, bob) = (Start(), Start());
+        _members.Add(bob.Life);
+        ann.Ways.Lead(bob.Address, Start(secret: new(["another"])).Address);
+        ann.System.ActorSelection($"{bob.Address}/user/echo").Tell("hello");
+        await TestCluster.UntilAsync("ann dials", () => !_suspects.IsEmpty);
+
+        ((IRemoteActorRefProvider)ann.System.Provider).Quarantine(bob.Address, uid: null);
+        await bob.EchoesAsync(ann);
+        ann.Ways.Straighten(bob.Address);
+
+        await Assert.ThrowsAsync<TimeoutException>(() => TestCluster.UntilAsync("a second link", () => ann.Transport.Links.Any(l => l.IsDialled), TimeSpan.FromSeconds(1)));
+        await ann.EchoesAsync(bob);
     }
 
     [Fact]
