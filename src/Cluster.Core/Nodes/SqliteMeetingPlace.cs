@@ -11,6 +11,9 @@ namespace ActorCluster.Nodes;
 /// <summary>On SQLite a life's lock is a file beside the database, which the kernel gives up when the process ends. The pulse is a file too: writers of messages must not hold it up.</summary>
 internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(store)
 {
+    /// <summary>On Windows who reads a pulse would else keep its owner from writing it.</summary>
+    private const FileShare WithAll = FileShare.ReadWrite | FileShare.Delete;
+
     private readonly string _folder = FolderOf(store);
     private readonly WriteTurn _writers = new(store);
     private FileStream? _lock;
@@ -70,7 +73,8 @@ internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(stor
     {
         var bytes = new byte[sizeof(long)];
         BinaryPrimitives.WriteInt64LittleEndian(bytes, ++_pulse);
-        File.WriteAllBytes(PulseFileOf(Self!.Id), bytes);
+        using var file = File.OpenHandle(PulseFileOf(Self!.Id), FileMode.OpenOrCreate, FileAccess.Write, WithAll);
+        RandomAccess.Write(file, bytes, 0);
         return Task.CompletedTask;
     }
 
@@ -78,8 +82,9 @@ internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(stor
     {
         try
         {
-            var bytes = File.ReadAllBytes(PulseFileOf(life));
-            return bytes.Length == sizeof(long) ? BinaryPrimitives.ReadInt64LittleEndian(bytes) : -1; // Caught in the middle of a write: it lives.
+            using var file = File.OpenHandle(PulseFileOf(life), share: WithAll);
+            Span<byte> bytes = stackalloc byte[sizeof(long)];
+            return RandomAccess.Read(file, bytes, 0) == sizeof(long) ? BinaryPrimitives.ReadInt64LittleEndian(bytes) : -1; // Caught in the middle of a write: it lives.
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
@@ -105,14 +110,21 @@ internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(stor
     /// <exception cref="IOException">Somebody holds it.</exception>
     private FileStream Take(long life, FileMode mode) => new(LockOf(life), mode, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
 
-    /// <summary>The files of a life that has ended. Nobody takes a life's lock twice, so they may go while the lock is held.</summary>
+    /// <summary>The files of a life that has ended. Nobody takes a life's lock twice.</summary>
     private sealed class Remains(SqliteMeetingPlace place, long life, FileStream? held) : IDisposable
     {
         public void Dispose()
         {
-            File.Delete(place.PulseFileOf(life));
-            File.Delete(place.LockOf(life));
-            held?.Dispose();
+            held?.Dispose(); // Windows deletes no file that is open.
+            try
+            {
+                File.Delete(place.PulseFileOf(life));
+                File.Delete(place.LockOf(life));
+            }
+            catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
+            {
+                // Somebody is looking at it. One that is left locks nothing.
+            }
         }
     }
 }
