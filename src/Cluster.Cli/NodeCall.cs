@@ -17,9 +17,14 @@ internal sealed class NodeCall(ParseResult given)
     private static readonly Option<string> SecretFile = new("--secret-file") { Description = "Holds the cluster's secret; else Cluster__Secret, or data/secret.", Recursive = true };
     private static readonly Option<string> Cluster = new("--cluster") { Description = "Id of the cluster that is meant; else the node is asked.", Recursive = true };
 
+    private static readonly TimeSpan AnswersWithin = TimeSpan.FromSeconds(30);
+
+    /// <summary>The node waits for a hook, which may be given ten minutes.</summary>
+    private static readonly TimeSpan SwitchesWithin = TimeSpan.FromMinutes(13);
+
     private static readonly HttpClient Http = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false, ConnectTimeout = TimeSpan.FromSeconds(5) })
     {
-        Timeout = TimeSpan.FromSeconds(30),
+        Timeout = Timeout.InfiniteTimeSpan,
         MaxResponseContentBufferSize = 32 << 20,
     };
 
@@ -71,9 +76,10 @@ internal sealed class NodeCall(ParseResult given)
         using var request = new HttpRequestMessage(method, $"{node}{(url.AbsolutePath.TrimEnd('/').EndsWith("/cluster", StringComparison.Ordinal) ? "" : "/cluster")}/api/{path}");
         if (token is not null) request.Headers.Authorization = new(ToolToken.Scheme, token);
         if (body is not null) request.Content = new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
+        using var limit = new CancellationTokenSource(path == "switch" ? SwitchesWithin : AnswersWithin);
         try
         {
-            using var answer = await Http.SendAsync(request).ConfigureAwait(false);
+            using var answer = await Http.SendAsync(request, limit.Token).ConfigureAwait(false);
             var said = Parse(await answer.Content.ReadAsByteArrayAsync().ConfigureAwait(false));
             if (said is not null && answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.Conflict) return said;
             throw new RefusalException($"{said?["reason"] ?? $"{node} answers {(int)answer.StatusCode}, and not as a node does. Its program must call MapClusterCentre."}");

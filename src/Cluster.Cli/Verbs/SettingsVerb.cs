@@ -13,7 +13,7 @@ internal static class SettingsVerb
     {
         var (pairs, keys) = (new Argument<string[]>("KEY VALUE") { Arity = ArgumentArity.OneOrMore }, new Argument<string[]>("KEY") { Arity = ArgumentArity.OneOrMore });
         var set = new Command("set", "Changes some, all or none of them.") { pairs, StoreOption.Store };
-        var reset = new Command("reset", "Lets the nodes' configuration decide again.") { keys, StoreOption.Store };
+        var reset = new Command("reset", "Takes back an operator's value, or else the one that a node has brought.") { keys, StoreOption.Store };
         var verb = new Command("settings", "Shows what all nodes share; set and reset change it while they run.") { set, reset, StoreOption.Store };
         verb.SetAction((given, _) => RunAsync(given, []));
         set.SetAction((given, _) => RunAsync(given, Pairs(given.GetRequiredValue(pairs))));

@@ -61,7 +61,7 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
                 _work.Lose();
                 return false;
             case ControllerStep.Release:
-                await store.ReleaseAsync(row, keepsName: !mayHost && (isToldToStop ? Plan.WaitsAfterStop(roster) : sight.WaitsForItsNode)).ConfigureAwait(false);
+                await store.ReleaseAsync(row, keepsName: !mayHost && !IsUnfit && (isToldToStop ? Plan.WaitsAfterStop(roster) : sight.WaitsForItsNode)).ConfigureAwait(false);
                 _work = null;
                 return true;
             case ControllerStep.Prefer:

@@ -19,11 +19,13 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> all, Chronicl
     {
         foreach (var checker in all.Where(c => c.Options.Does == CheckerDeed.Leave))
         {
-            while (await checker.LookAsync(stop).ConfigureAwait(false) is { } fault)
+            var hasFailed = false;
+            for (; await checker.LookAsync(stop).ConfigureAwait(false) is { } fault; hasFailed = true)
             {
                 waits(Words(checker, fault));
                 await Task.Delay(checker.Options.Every, stop).ConfigureAwait(false);
             }
+            if (hasFailed) Tell(checker);
         }
         foreach (var checker in Draining)
             if (checker.Saw(await checker.LookAsync(stop).ConfigureAwait(false), isFirst: true)) Tell(checker);

@@ -60,6 +60,12 @@ internal sealed class ClusterOptionsBinder
             if (children.Count == 0) return string.IsNullOrWhiteSpace(section.Value) ? [] : new[] { section.Value.Trim() };
             return children.Index().All(c => c.Item.Key == $"{c.Index}") ? children.ConvertAll(c => c.Value ?? "") : Fault($"{section.Path} is a list; number its entries from 0, without a gap.");
         }
+        // .NET reads 48:00:00 as days. Elsewhere released builds did so too, and a retention must not shrink.
+        if (type == typeof(TimeSpan) && key.Split(':')[0].ToUpperInvariant() is "JOBS" or "SCHEDULES" or "CHECKERS"
+            && section.Value?.Split(':') is [var first, _, _] && int.TryParse(first, out var hours) && hours >= 24)
+        {
+            return Fault($"{section.Path} is '{section.Value}', which would be days; for so many hours give {hours / 24}.{hours % 24:00}:00:00.");
+        }
         if (!IsSection(type))
         {
             return children.Count > 0

@@ -43,7 +43,8 @@ internal sealed class GatewayNode(ClusterNode node, IControllers controllers) : 
 
     public bool IsBackEnd => Live.Options.Modes.GetValueOrDefault(Name) == NodeMode.BackEnd;
 
-    public bool IsDraining => node.Life is { } life && life.Roster.Find(life.Self.Id)?.EmptyBy is not null;
+    public bool IsDraining => node.Life is { } life && life.Roster.Find(life.Self.Id)?.EmptyBy is not null
+        && life.Roster.In.Any(l => l is { EmptyBy: null, Mode: not NodeMode.BackEnd });
 
     public bool IsStranded => node.Life?.IsStranded == true;
 

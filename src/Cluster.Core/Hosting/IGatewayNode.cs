@@ -35,7 +35,7 @@ internal interface IGatewayNode
     /// <summary>It has lost the store and a member: its clients may be served by others, and never here.</summary>
     bool IsStranded { get; }
 
-    /// <summary>An operator wants it empty.</summary>
+    /// <summary>It is to be emptied, and another member is left for its clients.</summary>
     bool IsDraining { get; }
 
     /// <summary>It takes no clients.</summary>

@@ -9,6 +9,7 @@ using ActorCluster.Notifications;
 using ActorCluster.Persistence;
 using ActorCluster.Settings;
 using ActorCluster.Telemetry;
+using Akka.Actor;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Hosting;
@@ -151,8 +152,12 @@ internal sealed class NodeDuties : IController
         await _ledger.DisposeAsync().ConfigureAwait(false);
         await Desk.DisposeAsync().ConfigureAwait(false);
         Meters.Dispose();
-        if (_hooks is not null) await _hooks.StopAsync().ConfigureAwait(false);
+        if (_hooks is not null && !IsSecondStart()) await _hooks.StopAsync().ConfigureAwait(false);
     }
+
+    /// <summary>It was refused while a node of its name runs on this host, whose services its stop hook would end.</summary>
+    private bool IsSecondStart() => _node is { Life: { Ended: { IsCompleted: true, Result.ExitCode: ExitCodes.Refused } } life }
+        && life.Roster.Lives.Any(l => l.State != LifeState.Out && l.Id != life.Self.Id && l.Name == life.Self.Name && Address.Parse(l.Address).Host == Address.Parse(life.Self.Address).Host);
 
     private ControllerRow? RowOf(string name) => _node.Controllers?.Rows.FirstOrDefault(row => row.Name == name);
 }

@@ -44,7 +44,7 @@ internal sealed partial record ForeignFile(string Path, string Text)
     public ClusterStartException Fault(int line, int column, string what) => new(OneLine.Of($"{Place(line, column)}: {what}"));
 
     /// <summary>A comment may be from another editor.</summary>
-    private static bool IsUtf8(byte[] bytes) => Encoding.UTF8.GetString(bytes).Split('\n', '\r').All(line => line.StartsWith('#') || !line.Contains('\uFFFD', StringComparison.Ordinal));
+    private static bool IsUtf8(byte[] bytes) => Encoding.UTF8.GetString(bytes).Split('\n', '\r').All(line => IniKeys.IsComment(line) || !line.Contains('\uFFFD', StringComparison.Ordinal));
 
     /// <summary>Accented letters may pass for rare kanji; kana and common kanji begin with bytes that ISO-8859-1 does not use.</summary>
     private static bool IsShiftJis(byte[] bytes)

@@ -11,7 +11,7 @@ internal static partial class IniKeys
         for (var i = 0; i < lines.Length; i++)
         {
             var (line, number, column) = (lines[i].Trim(), i + 1, lines[i].Length - lines[i].TrimStart().Length + 1);
-            if (line is "" or ['#' or '＃' or ';' or '!', ..] or ['/', '/', ..] || Section().IsMatch(line)) continue;
+            if (IsComment(line) || Section().IsMatch(line)) continue;
             var parts = new List<string> { line };
             // A path of Windows may end with a backslash too.
             while (parts[^1].EndsWith('\\') && !WindowsPath().IsMatch(parts[^1]) && i + 1 < lines.Length)
@@ -25,10 +25,12 @@ internal static partial class IniKeys
         }
     }
 
+    public static bool IsComment(string line) => line.Trim() is "" or ['#' or '＃' or ';' or '!', ..] or ['/', '/', ..];
+
     private static string Value(string key, string text)
     {
-        // Lists are separated by semicolons, and a description may be "Rack #A".
-        var comment = key.ToLowerInvariant() switch { "cam.clusterhosts" => @"\s#.*", "cam.clusterhostsdesc" => @"\s#\s.*", _ => @"\s[#;].*" };
+        // Lists are separated by semicolons, and a description may be "Rack #A" or "Server # 1".
+        var comment = key.ToLowerInvariant() switch { "cam.clusterhosts" => @"\s#.*", "cam.clusterhostsdesc" => @"\s#\s(?!\d).*", _ => @"\s[#;].*" };
         text = Quoted().Match(text.Trim()) is { Success: true } quoted ? quoted.Groups[2].Value : Regex.Replace(text, comment, "").Trim();
         // One backslash that is no escape of Java's shows that all are meant as they stand.
         return Escape().Replace(text, "").Contains('\\', StringComparison.Ordinal)

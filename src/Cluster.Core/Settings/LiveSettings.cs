@@ -46,17 +46,18 @@ internal sealed class LiveSettings
         return isSame && (cluster == Cluster || configured.IsEmpty) ? this : new(isSame ? Version : Version + 1, cluster, configured, Set);
     }
 
-    /// <summary>With what an operator sets; null takes a value back.</summary>
+    /// <summary>With what an operator sets; null takes back his value, or else the one that a node has brought.</summary>
     /// <exception cref="ArgumentException">It cannot be; says why.</exception>
     public LiveSettings Changed(IEnumerable<KeyValuePair<string, string?>> changes)
     {
-        var set = Set;
+        var (set, configured) = (Set, Configured);
         foreach (var (typed, value) in changes)
         {
             var key = KeyOf(typed);
             if (value is null)
             {
-                set = set.ContainsKey(key) ? set.Remove(key) : throw new ArgumentException($"No operator has set {key}, so there is nothing to take back.");
+                if (set.ContainsKey(key)) set = set.Remove(key);
+                else configured = configured.ContainsKey(key) ? configured.Remove(key) : throw new ArgumentException($"Nobody has set {key}, so there is nothing to take back.");
                 continue;
             }
             var alone = new LiveSettings(0, "", None, None.Add(key, value));
@@ -66,11 +67,11 @@ internal sealed class LiveSettings
             set = set.SetItem(read.Key ?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."), read.Value);
         }
         if (set.Count > KeysMax) throw new ArgumentException($"{KeysMax} values are set, as many as are kept; take some back.");
-        return set.SequenceEqual(Set) ? this : new(Version + 1, Cluster, Configured, set);
+        return set.SequenceEqual(Set) && configured == Configured ? this : new(Version + 1, Cluster, configured, set);
     }
 
-    /// <summary>By an operator.</summary>
-    public bool IsSet(string typed) => Set.ContainsKey(KeyOf(typed));
+    /// <summary>By an operator or a node.</summary>
+    public bool IsSet(string typed) => Set.ContainsKey(KeyOf(typed)) || Configured.ContainsKey(KeyOf(typed));
 
     /// <summary>Why a node of this release may not come in; null where it may.</summary>
     /// <param name="isAnybodyIn">Else nothing counts that others brought along.</param>
@@ -82,7 +83,8 @@ internal sealed class LiveSettings
     public ImmutableArray<SettingDifferenceLine> DifferencesTo(LiveOptions own)
     {
         var counts = None.SetItems(OptionValues.Of(Options));
-        return [.. Said(own).Select(v => new SettingDifferenceLine(v.Key, v.Value, counts.GetValueOrDefault(v.Key, ""))).Where(d => d.Here != d.Cluster)];
+        var said = Said(own).SetItems(OptionValues.Of(own).Where(v => Configured.ContainsKey(v.Key))); // A default too, where another node has overruled it.
+        return [.. said.Select(v => new SettingDifferenceLine(v.Key, v.Value, counts.GetValueOrDefault(v.Key, ""))).Where(d => d.Here != d.Cluster)];
     }
 
     private static Values Said(LiveOptions own) => None.SetItems(OptionValues.Of(own).Except(OptionValues.Of(new LiveOptions())));

@@ -26,16 +26,18 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
     /// <exception cref="ArgumentException">It cannot be, or would leave the members without a node for rooms or for clients.</exception>
     public async Task<LiveSettings> OrderAsync(Func<LiveSettings, IEnumerable<KeyValuePair<string, string?>>> changes)
     {
-        var members = await db.ReadAsync(row => row.GetString(0), $"SELECT name FROM {store.Table("ac_life")} WHERE state = 'In'").ConfigureAwait(false);
+        var members = await db.ReadAsync(
+            row => (Name: row.GetString(0), Drains: !row.IsDBNull(1)),
+            $"SELECT name, empty_by FROM {store.Table("ac_life")} LEFT JOIN {store.Table("ac_drain")} ON life = id WHERE state = 'In'").ConfigureAwait(false);
         return await ChangeAsync(live =>
         {
             var next = live.Changed(changes(live));
             foreach (var (mode, lacking) in new[] { (NodeMode.FrontEnd, "rooms"), (NodeMode.BackEnd, "clients") })
-                if (All(next, mode) && !All(live, mode)) throw new ArgumentException($"No node would be left for {lacking}. Start one, or change another's mode first.");
+                if (All(next, mode) && !All(live, mode)) throw new ArgumentException($"No node would be left for {lacking}. Start one, or change another's mode or drain first.");
             return next;
         }).ConfigureAwait(false);
 
-        bool All(LiveSettings settings, NodeMode mode) => members.TrueForAll(name => settings.Options.Modes.GetValueOrDefault(name) == mode);
+        bool All(LiveSettings settings, NodeMode mode) => members.TrueForAll(m => settings.Options.Modes.GetValueOrDefault(m.Name) == mode || (m.Drains && mode == NodeMode.FrontEnd));
     }
 
     /// <summary>Inside a transaction; returns what counts afterwards.</summary>

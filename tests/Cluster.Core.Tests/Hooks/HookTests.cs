@@ -35,6 +35,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         await bob.ShowsAsync("nodes", "name drains", "ann by a checker");
         await bob.ShowsAsync("events", "text", "The checker Drain on ann fails: test has ended with 1");
         await TestNet.UntilAsync("bob leads", () => Noted, noted => noted.EndsWith("bob starts, ann yields1, bob leads2", StringComparison.Ordinal));
+        Assert.StartsWith("A checker drains ann", (await bob.TryAsync("undrain", "node=ann")).Reason, StringComparison.Ordinal);
         File.Delete($"{_folder}/ann-Drain");
         await TestNet.UntilAsync("ann takes her share", () => !ann.Get<IGatewayNode>().IsDraining);
 
@@ -44,6 +45,10 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         File.Delete($"{_folder}/ann-Leave");
         await TestNet.ServeAsync(ann, bob);
         Assert.EndsWith("bob leads2, ann stops, ann starts", Noted, StringComparison.Ordinal);
+        await bob.ShowsAsync("events", "text", "The checker Leave on ann passes again");
+
+        Assert.Equal(ExitCodes.Refused, await net.Start("bob").Ended);
+        Assert.DoesNotContain("bob stops", Noted, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -54,6 +59,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
             Settings = (name, options) =>
             {
                 options.Hooks.ControllerStart = [name == "ann" ? "/bin/false" : "/bin/true"];
+                options.Failover.Enabled = false;
                 if (name == "bob") options.Checkers["c"] = new() { Run = ["/bin/false"], Every = TimeSpan.FromHours(1), Does = CheckerDeed.Drain };
             },
         };
@@ -62,7 +68,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         await nodes[1].ShowsAsync("controllers", "node", "bob");
         await nodes[1].ShowsAsync("events", "text", "Cluster:Hooks:ControllerStart fails on ann");
         await nodes[0].CrashAsync();
-        await TestNet.UntilAsync("bob takes his share", () => !nodes[1].Get<IGatewayNode>().IsDraining);
+        await TestNet.UntilAsync("bob takes his share", () => nodes[1].Status.Members.Single(m => m.Name == "bob").EmptyBy is null);
     }
 
     [Fact]

@@ -60,6 +60,7 @@ public sealed class ImportTests
     [Theory]
     [InlineData(Cam, "cam.clusterHosts=camserver1:8080;camserver2:8080", "[x]\n CAM.ClusterHosts = CamServer1\\:8080 ; \\\n camserver2:8080; # both", "Hosts=camserver1,camserver2")]
     [InlineData(Cam, "東京 1号機", "\\u6771\\u4eac #1", "Descriptions:camserver1=東京 #1")]
+    [InlineData(Cam, "東京 1号機", "Server # 1", "Descriptions:camserver1=Server # 1")]
     [InlineData(Cam, "DatePath=/srv/cam", @"DataPath=\\nas\users\", @"Backup:Folder=\\nas\users\")]
     [InlineData(Cam, "/srv/cam", @"D\:\\cam", @"Backup:Folder=D:\cam")]
     [InlineData(Cam, "=true", "＝ＦＡＬＳＥ", "Node:DisableLan=false")]
@@ -99,6 +100,10 @@ public sealed class ImportTests
             Assert.True(thrown is null or ClusterStartException, $"{i}: {thrown}");
         }
     }
+
+    [Fact]
+    public void A_comment_from_another_editor_garbles_nothing() =>
+        Assert.EndsWith("東京", ForeignFile.Decode([.. Encoding.Latin1.GetBytes(" ; Köln\n"), .. "desc=東京"u8]), StringComparison.Ordinal);
 
     [Fact]
     public void A_start_says_what_is_missing_and_the_section_comes_before_the_file()

@@ -77,6 +77,20 @@ public sealed class OperatorTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task Drains_and_modes_together_leave_a_node_for_rooms_and_one_for_clients()
+    {
+        await using var net = new TestNet(output) { Settings = (name, options) => options.Node.Roles = name == "ann" ? "reports, search" : "" };
+        var ann = (await net.StartInOrderAsync("ann", "bob"))[0];
+        Assert.Equal(["reports", "search"], Akka.Cluster.Cluster.Get(ann.System).SelfRoles.Order());
+        await ann.DoAsync("drain", "node=ann");
+        await TestNet.UntilAsync("balancers are to pass ann by", () => ann.Get<IGatewayNode>().IsDraining);
+
+        await Assert.ThrowsAsync<ArgumentException>(() => ann.TryAsync("mode", "node=bob", "mode=frontend"));
+        await ann.DoAsync("mode", "node=bob", "mode=backend");
+        await TestNet.UntilAsync("balancers keep ann", () => !ann.Get<IGatewayNode>().IsDraining);
+    }
+
+    [Fact]
     public async Task A_node_that_cannot_obey_is_refused_with_the_difference_until_the_tool_takes_that_back()
     {
         await using var net = new TestNet(output) { Settings = (name, options) => options.Affinity = name == "ann" ? Affinity.User : Affinity.Ip };

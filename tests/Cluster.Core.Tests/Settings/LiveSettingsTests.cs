@@ -28,6 +28,14 @@ public sealed class LiveSettingsTests
         Assert.Empty(live.Joined("one", "ann", new()).Options.Modes);
     }
 
+    [Fact]
+    public void A_default_that_another_node_has_overruled_is_a_difference_and_can_be_had_back()
+    {
+        var live = LiveSettings.First.Joined("one", "ann", new() { Failover = { Enabled = false } }).Joined("one", "bob", new());
+        Assert.Equal("Cluster:Failover:Enabled", Assert.Single(live.DifferencesTo(new())).Key);
+        Assert.True(live.Changed([new("Failover:Enabled", null)]).Options.Failover.Enabled);
+    }
+
     [Theory]
     [InlineData("Hooks:NodeStart", "/bin/sh", "is no setting")]
     [InlineData("Notify:Webhook:Url", "http://localhost", "is no setting")]
@@ -35,6 +43,7 @@ public sealed class LiveSettingsTests
     [InlineData("Jobs", "", "none of the settings")]
     [InlineData("Jobs:AtOnce", "-1", "give 0 to 1000")]
     [InlineData("Jobs:Timeout", "5", "would be days")]
+    [InlineData("Jobs:Timeout", "48:00:00", "give 2.00:00:00")]
     [InlineData("Failover:Hours", "nights", "22:00-05:00")]
     [InlineData("Modes:<b>", "worker", "no name of a node")]
     [InlineData("Pins:256", "ann", "0 to 255")]
