@@ -45,7 +45,7 @@ internal sealed class ClusterNode : INodeView
     public ClusterNode(ClusterOptions options, ImmutableArray<string> ignored)
     {
         (Options, _ignored, Store) = (options, ignored, StoreLocation.Of(options.Store) with { Reach = options.Store.Reach });
-        Secret = new ClusterSecret(options.Secrets);
+        Secret = ClusterSecret.Of(options.Secrets);
         Ways = new LinkWays(Secret, () => _life is { Joined.IsCompleted: true } life ? life.Roster.Lives : [], address => _life?.Suspect(address));
         Times = NodeTimes.Of(options.Downing, Store.IsPostgres) with { StoreMissedMax = options.Node.FrozenMax };
         Duties = new NodeDuties(this);

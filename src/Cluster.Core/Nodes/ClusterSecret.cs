@@ -13,13 +13,18 @@ internal sealed class ClusterSecret
 {
     private const int Rounds = 200_000; // Whoever connects sees what comes of it, and may guess at a short secret.
 
+    private static ClusterSecret? s_last;
+
+    private readonly ImmutableArray<string> _secrets;
     private readonly ImmutableArray<byte[]> _keys;
 
     public ClusterSecret(ImmutableArray<string> secrets)
     {
-        _keys = [.. secrets.Select(s => KeyOf(s).ExportSubjectPublicKeyInfo())];
+        var keys = secrets.Select(KeyOf).ToList();
+        (_secrets, _keys) = (secrets, [.. keys.Select(key => key.ExportSubjectPublicKeyInfo())]);
         Marks = [.. secrets.Select(s => Convert.ToHexStringLower(Derive(s, "actorcluster secret mark v1", 16)))];
-        Certificate = Certify(secrets[0]);
+        Certificate = Certify(keys[0]);
+        keys.ForEach(key => key.Dispose());
     }
 
     /// <summary>One for each secret, in order; they tell nobody the secret.</summary>
@@ -28,13 +33,15 @@ internal sealed class ClusterSecret
     /// <summary>Shown to other nodes.</summary>
     public X509Certificate2 Certificate { get; }
 
+    /// <summary>Deriving is slow on purpose, and a node that begins anew has done it before.</summary>
+    public static ClusterSecret Of(ImmutableArray<string> secrets) => s_last = s_last is { } last && last._secrets.SequenceEqual(secrets) ? last : new(secrets);
+
     /// <summary>Made by a node that knows one of the secrets.</summary>
     public bool IsOurs(X509Certificate2? certificate) =>
         certificate?.PublicKey.ExportSubjectPublicKeyInfo() is { } shown && _keys.Any(key => CryptographicOperations.FixedTimeEquals(key, shown));
 
-    private static X509Certificate2 Certify(string secret)
+    private static X509Certificate2 Certify(ECDsa key)
     {
-        using var key = KeyOf(secret);
         var request = new CertificateRequest("CN=ActorCluster node", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")], critical: false));
         // Only the key counts, so clocks do not.
