@@ -78,7 +78,7 @@ internal sealed class SampleCluster : IAsyncDisposable
         for (var attempt = 1; ; attempt++)
         {
             await node.PauseAsync();
-            if (MayWrite(Store) != inWrite) return;
+            if (inWrite ? !MayWrite(Store) : MayWrite(Store) && await GetsTurnAsync()) return;
             node.Resume();
             Assert.True(attempt < 1_000, $"{node.Name} was {(inWrite ? "never" : "always")} found in a write.");
             await Task.Delay(attempt % 7);
@@ -101,6 +101,18 @@ internal sealed class SampleCluster : IAsyncDisposable
     }
 
     private int Free(int first) => FreePorts.From(first, _all.Count + 1).First(p => _all.All(n => n.LinkPort != p && n.Clients.Port != p));
+
+    /// <summary>A write begins and ends with its turn, for which journals wait although SQLite's own lock is free.</summary>
+    private async Task<bool> GetsTurnAsync()
+    {
+        var passed = Task.Run(() =>
+        {
+            using var turnstile = new Persistence.WriteTurnstile($"{Store}.turnstile");
+            turnstile.Enter();
+            turnstile.Leave();
+        });
+        return await Task.WhenAny(passed, Task.Delay(TimeSpan.FromSeconds(1))) == passed;
+    }
 
     /// <summary>Another node's write is over in a moment; one that lasts is that of the node that stands still.</summary>
     private static bool MayWrite(string store)
