@@ -272,8 +272,8 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     private void AskHighest()
     {
         (_comparing, _unsure) = (_unsure, _comparing);
-        var committed = LastSequenceNr;
-        _journal.HighestAsync(_room).PipeTo(Self, Self, seq => new Highest(committed, seq, null), cause => new Highest(committed, 0, cause));
+        var (committed, snapshot) = (LastSequenceNr, _snapshotSeq); // Both may overtake the answer.
+        _journal.HighestAsync(_room).PipeTo(Self, Self, seq => new Highest(committed, snapshot, seq, null), cause => new Highest(committed, snapshot, 0, cause));
     }
 
     private void Compare(Highest read)
@@ -284,10 +284,10 @@ internal partial class ChatRoomActor : UntypedPersistentActor
             var away = new RoomFailure(HostFailure.StoreUnavailable, $"The store does not answer: {read.Cause.Message}");
             foreach (var owed in _comparing) Answer(owed.Asker, owed.Answer with { Reply = null, Standing = null, Failure = away });
         }
-        else if (read.Seq < _snapshotSeq)
+        else if (read.Seq < read.Snapshot)
         {
             // The next life would read the same snapshot: to say so ends the matter, to begin anew would never.
-            Leave(new RoomFailure(HostFailure.Faulted, $"{_called} has a snapshot of event {_snapshotSeq}, but its journal ends at {read.Seq}: the store has lost events."));
+            Leave(new RoomFailure(HostFailure.Faulted, $"{_called} has a snapshot of event {read.Snapshot}, but its journal ends at {read.Seq}: the store has lost events."));
             Log.Error("{0}", _leaving!.Text);
             Self.Tell(StopRoom.Instance);
             return;
@@ -381,7 +381,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     private readonly record struct Owed(long Seq, IActorRef Asker, RoomAnswer Answer);
 
     /// <summary>The journal's newest event, and this room's when the question was put.</summary>
-    private sealed record Highest(long Committed, long Seq, Exception? Cause) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
+    private sealed record Highest(long Committed, long Snapshot, long Seq, Exception? Cause) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
 
     /// <summary>Events up to this one may go.</summary>
     private sealed record Retired(long Seq) : INoSerializationVerificationNeeded, IDeadLetterSuppression;

@@ -164,6 +164,21 @@ public sealed class ChatRoomActorTests : TestKit
     }
 
     [Fact]
+    public async Task A_snapshot_that_overtakes_a_look_at_the_journal_is_no_loss()
+    {
+        using var asItWas = new TestStore();
+        var late = new TaskCompletionSource();
+        await using var slow = new RoomJournal(asItWas.Address with { Reach = () => late.Task });
+        var room = Sys.ActorOf(Props.Create(() => new ChatRoomActor("raku", slow, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)));
+        room.Tell(new RoomQuestion("raku", 0, "u1"), TestActor);
+        for (var i = 1; i <= ChatRoomActor.SnapshotEvery; i++) Tell(room, i, new RoomCommand.Join($"u{i}"));
+        await AnswersAsync(ChatRoomActor.SnapshotEvery);
+
+        late.SetResult();
+        Assert.Null((await AnswersAsync(1))[0].Failure);
+    }
+
+    [Fact]
     public async Task A_room_whose_snapshot_is_ahead_of_its_journal_says_so_at_once()
     {
         var room = Start();
