@@ -44,6 +44,10 @@ internal sealed class Verbs(string tool, string released, string folder)
     {
         Expect.True(Version.TryParse((await RunAsync(0, "version")).Split('-', '+')[0], out _), "version prints a version");
         var store = Copy("sqlite");
+        // The tool shows members that went down in the last seven days: the copy is made as young as the store was at its release.
+        SqliteFile.Execute(
+            store["sqlite:".Length..],
+            "UPDATE member SET down_at = down_at + unixepoch() * 1000 - (SELECT max(down_at) FROM member) WHERE status = 'down'");
         Contains(await RunAsync(0, "status", "--store", store), "node2#2", "crashed", "room");
         using var status = JsonDocument.Parse(await RunAsync(0, "status", $"--store={store}", "--json"));
         Expect.Sequence(["node1", "node2", "node1"], status.RootElement.GetProperty("members").EnumerateArray().Select(m => m.GetProperty("name").GetString()));
