@@ -30,11 +30,13 @@ run() {
 {
   run stores stores "$sample" "$(dirname -- "$tool")/former/ActorCluster.Cli.dll" "$successor"
   run readme-server "$here/Server/$out/Promise.Server.dll"
+  for release in releases/*; do run surface "$here/.." "$release"; done
   run api api "Programs/$out" "Server/$out"
 } >"$log/beside" 2>&1 &
 {
   run faults
   for release in stores/*/; do run tool "$tool" "$release"; done
+  for release in releases/*; do run databases "$here/.." "$release"; done
   run entities
   run own-store
   run chat "$sample"

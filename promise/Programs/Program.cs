@@ -1,6 +1,7 @@
 using Promise;
 using Promise.Api;
 using Promise.Chat;
+using Promise.Current;
 using Promise.Engine;
 using Promise.Servers;
 using Promise.Stores;
@@ -26,6 +27,14 @@ switch (args)
         return await Check.RunAsync(args[0], Verbs.Checks(tool, store, scratch.Folder));
     case ["api", var lists, .. var builds]:
         return await Check.RunAsync(args[0], ReleasedApi.Checks(lists, builds));
+    case ["databases", var checkout, var release]:
+        return await Check.RunAsync(args[0], new ReleasedDatabases(new Build(checkout), release, scratch.Folder).Checks());
+    case ["surface", var checkout, var release]:
+        return await Check.RunAsync(args[0], new Surface(new Build(checkout), release, scratch.Folder).Checks());
+    case ["record", var checkout, var release]:
+        await new Surface(new Build(checkout), release, scratch.Folder).WriteAsync();
+        await new ReleasedDatabases(new Build(checkout), release, scratch.Folder).WriteAsync();
+        return 0;
     case ["write-api", var into, .. var assemblies]:
         foreach (var assembly in assemblies) ReleasedApi.Write(assembly, into);
         return 0;

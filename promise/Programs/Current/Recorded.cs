@@ -1,0 +1,40 @@
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+
+namespace Promise.Current;
+
+/// <summary>What a release answered, as JSON.</summary>
+internal static class Recorded
+{
+    public static void Write(string file, JsonNode answers)
+    {
+        using var writer = new StreamWriter(Open(File.Create(file), file, CompressionMode.Compress));
+        writer.WriteLine(answers.ToString());
+    }
+
+    public static JsonObject Read(string file)
+    {
+        using var stream = Open(File.OpenRead(file), file, CompressionMode.Decompress);
+        return JsonNode.Parse(stream)!.AsObject();
+    }
+
+    /// <summary>Today's answer has all that the recorded one had. Objects may have more members.</summary>
+    public static void ExpectIn(JsonNode? today, JsonNode? recorded, string path = "")
+    {
+        switch (recorded)
+        {
+            case JsonObject members when today is JsonObject now:
+                foreach (var (name, value) in members) ExpectIn(now[name], value, $"{path}/{name}");
+                break;
+            case JsonArray items when today is JsonArray now && now.Count == items.Count:
+                for (var i = 0; i < items.Count; i++) ExpectIn(now[i], items[i], $"{path}/{i}");
+                break;
+            default:
+                Expect.Equal(recorded?.ToJsonString(), today?.ToJsonString(), path);
+                break;
+        }
+    }
+
+    private static Stream Open(Stream stream, string file, CompressionMode mode) =>
+        file.EndsWith(".gz", StringComparison.Ordinal) ? new GZipStream(stream, mode) : stream;
+}

@@ -1,0 +1,38 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
+using ActorCluster.Persistence;
+using ActorCluster.Presence;
+
+namespace ActorCluster.Tests.Persistence;
+
+/// <summary>Journals hold these bytes, and nodes of a released build send and expect them.</summary>
+public sealed class ReleasedWireTests
+{
+    private static readonly WireType[] s_types = [.. ChatRoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types];
+
+    /// <summary>Manifest and bytes of each of <see cref="WireSamples.Of54aa57a"/>, as that commit wrote them.</summary>
+    private static string[] Recorded => File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "wire.txt"));
+
+    [Fact]
+    public void Values_are_written_as_the_release_wrote_them()
+    {
+        Assert.Equal(Recorded, WireSamples.Of54aa57a.Select(Written));
+    }
+
+    [Fact]
+    public void What_the_release_wrote_is_read_without_loss() => Assert.Equal(Recorded, Recorded.Select(line =>
+    {
+        var parts = line.Split(' ');
+        return Written(s_types.Single(type => type.Manifests.Contains(parts[0])).Read(parts[0], Convert.FromHexString(parts[1])));
+    }));
+
+    [Fact]
+    public void Every_manifest_of_rooms_presence_and_media_is_recorded() =>
+        Assert.Empty(s_types.SelectMany(type => type.Manifests).Except(Recorded.Select(line => line.Split(' ')[0])));
+
+    private static string Written(object value)
+    {
+        var type = s_types.Single(type => type.Type == value.GetType());
+        return $"{type.ManifestOf(value)} {Convert.ToHexStringLower(type.Write(value))}";
+    }
+}

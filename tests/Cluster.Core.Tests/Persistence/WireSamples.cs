@@ -1,0 +1,143 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
+using ActorCluster.Media;
+using ActorCluster.Presence;
+using Akka.Actor;
+using Akka.Cluster;
+
+namespace ActorCluster.Tests.Persistence;
+
+/// <summary>A value of every wire type with every field set, and every member of each enumeration that is sent as a number.</summary>
+internal static class WireSamples
+{
+    private static readonly CommandId s_id = new(new ClientId(new UInt128(101, 102)), 103);
+
+    private static readonly ConferencePlan s_plan = new()
+    {
+        Starts = DateTimeOffset.FromUnixTimeMilliseconds(104),
+        Expected = 5,
+        Media = MediaKinds.Audio | MediaKinds.Screen,
+        HasLobby = true,
+        PeopleMax = 6,
+    };
+
+    private static readonly MediaPlace s_place = new("node7", 107, "least load");
+
+    private static readonly ConferenceState s_state = new(
+        "ann", s_plan, true, true, true,
+        [.. Each<PersonStanding>("None Here Waiting Welcome Removed").Select(standing => new Person("bob", standing, 8, true, true, true, MediaKinds.Camera, true))],
+        s_place)
+    {
+        IsPinned = true,
+    };
+
+    private static readonly PersonPresence[] s_people =
+    [
+        .. Each<Availability>("Available Away Busy DoNotDisturb Invisible")
+            .Select(show => new PersonPresence("ann", true) { Show = show, Text = "text", LastSeen = DateTimeOffset.FromUnixTimeMilliseconds(109) }),
+    ];
+
+    private static readonly RoomAct[] s_roomActs = Each<RoomAct>("Invite Remove Ban Forgive Owner Moderator Member Guest Title Topic Close Open");
+
+    private static readonly ConferenceAct[] s_conferenceActs =
+        Each<ConferenceAct>("Start End Lock Unlock Pin Unpin Admit Remove Host Unhost Mute Unmute Hand Unhand Send");
+
+    private static readonly RoomEvent[] s_events =
+    [
+        new RoomEvent.Created("ann") { IsAttended = true, IsOwned = true, Title = "title", Topic = "topic" },
+        new RoomEvent.Joined("bob") { IsAttended = true },
+        new RoomEvent.Left("eve"),
+        new RoomEvent.Said("ann", "こんにちは")
+        {
+            Reply = 11,
+            EditedBy = 12,
+            IsDeleted = true,
+            Reactions = [new Reaction("👍", ["bob", "eve"])],
+            Files = [new RoomFile("id", "plan.png", "image/png", 13)],
+        },
+        .. s_roomActs.Select(act => new RoomEvent.Managed("ann", act, "bob", "text")),
+        new RoomEvent.Edited("ann", 14, "new text"),
+        new RoomEvent.Deleted("ann", 15),
+        new RoomEvent.Reacted("bob", 16, "👍", true),
+        new ConferenceEvent.Scheduled("ann", s_plan),
+        new ConferenceEvent.Waits("bob"),
+        .. s_conferenceActs.Select(act => new ConferenceEvent.Did("ann", act, "bob", MediaKinds.Screen)),
+        new ConferenceEvent.Placed(s_place),
+    ];
+
+    private static readonly RoomCommand[] s_commands =
+    [
+        new RoomCommand.Create("ann") { IsAttended = true, Title = "title", Topic = "topic", IsAdmin = true },
+        new RoomCommand.Join("bob") { IsAttended = true },
+        new RoomCommand.Leave("eve"),
+        new RoomCommand.Say("ann", "text") { Reply = 17, Files = ["one", "two"] },
+        new RoomCommand.Manage("ann", RoomAct.Ban, "bob", "text"),
+        new RoomCommand.Edit("ann", 18, "new text"),
+        new RoomCommand.Delete("ann", 19),
+        new RoomCommand.React("bob", 20, "👍", true),
+        new ConferenceCommand.Schedule("ann", s_plan),
+        new ConferenceCommand.Do("ann", ConferenceAct.Send, "bob", MediaKinds.Camera),
+    ];
+
+    private static readonly MediaRequest[] s_requests =
+    [
+        new MediaRequest.Publish("offer", [MediaKind.Audio, MediaKind.Camera, MediaKind.Screen]),
+        new MediaRequest.Subscribe([new MediaStream("bob", MediaKind.Screen)]),
+        new MediaRequest.Answer("answer"),
+        new MediaRequest.Candidates(MediaWay.Receiving, ["candidate"]),
+        new MediaRequest.Stop(),
+    ];
+
+    /// <summary>Never changed: <c>promise/releases/54aa57a/wire.txt</c> has a line for each.</summary>
+    public static readonly object[] Of54aa57a =
+    [
+        .. s_events.Select(happened => new StoredEvent(happened, 21, s_id, 22) { Messages = 23, Mark = 24 }),
+        new RoomSnapshot(
+            "ann",
+            [.. Each<RoomRole>("Guest Member Moderator Owner").Select(role => new RoomMember("bob", 25, role))],
+            [new ClientCommands(s_id.Client, 26, 27, [.. s_commands.Select(command => new ExecutedCommand(28, 29, 30, command.Mark))])],
+            s_state)
+        {
+            Charter = new RoomCharter(true, true, ["eve"], ["kim"]),
+            Messages = 31,
+        },
+        .. s_commands.Select(command => new RoomCall("raku", 32, command, s_id, -1) { Trace = "trace" }),
+        new RoomCallBundle([.. s_commands.Take(2).Select(command => new RoomCall("raku", 33, command, s_id, 34))]),
+        .. ((string[])[RoomKey.Private("id"), RoomKey.Direct("bob", "ann"), ConferenceKey.Of("board")]).Select(room => new RoomQuestion(room, 35, "ann", true)),
+        new RoomListen("raku", true) { Attending = ["ann"] },
+        new RoomTyping("raku", "ann"),
+        new RoomListening("raku", 36, 37),
+        new RoomAnswers(
+        [
+            .. Each<RoomRefusal>(
+                "None NotInRoom RoomExists TextTooLong RoomFull Waiting Locked Ended Removed NotHost NobodyThere LastHost MediaNotAllowed " +
+                "NotInvited NotAllowed Closed LastOwner NoSuchMessage TooManyReactions NoSuchFile")
+                .Select(refusal => new RoomAnswer(38, new RoomReply(refusal, 39, 40) { Head = 41, Since = 42 })),
+            new RoomAnswer(43, null, new RoomStanding(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
+            .. Each<HostFailure>("Busy Unavailable StoreUnavailable Timeout OutOfOrder TooOld Faulted NotHosted IdUsed")
+                .Select(kind => new RoomAnswer(48, null, null, new RoomFailure(kind, "why"))),
+        ]),
+        new RoomNews("raku", [.. s_events.Select((happened, i) => new RoomItem(49 + i, happened, 50) { MembersAfter = 51 })]),
+        new PresenceAnnouncement("b1", new UniqueAddress(Address.Parse("akka.tcp://collab@127.0.0.1:4100"), 52), 53, ["ann"]),
+        new PresenceQuestion("b2", 54, ["ann"]),
+        new PresenceWord("b3", 55, "ann", Availability.Busy, "text"),
+        new PresenceAnswer(56, s_people),
+        new PresenceWatch("b4", 57, ["bob"]),
+        new PresenceNews("b5", 58, s_people),
+        new PresenceNotice("b6", "eve"),
+        new PresenceRequest("b7"),
+        .. s_requests.Select(request => new MediaCall("board", "ann", 59, request)),
+        .. Each<MediaFailure>("Refused NotThere Full Unavailable").Select(failure => new MediaReply("sdp")
+        {
+            IsNew = true,
+            Sections = [new MediaSection("1", new MediaStream("bob", MediaKind.Camera))],
+            Failure = failure,
+            Text = "why",
+        }),
+        new MediaLeaves("board", 60, true) { To = "node2" },
+    ];
+
+    /// <summary>By name, so that a member that gets another number changes the bytes.</summary>
+    private static T[] Each<T>(string names)
+        where T : struct, Enum => [.. names.Split(' ').Select(Enum.Parse<T>)];
+}
