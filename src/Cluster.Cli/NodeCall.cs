@@ -43,11 +43,15 @@ internal sealed class NodeCall(ParseResult given)
         HttpMethod.Get, $"{view}?{string.Join('&', asked.Select(a => $"{a.Key}={Uri.EscapeDataString(a.Value ?? "")}"))}", await TokenAsync().ConfigureAwait(false)).ConfigureAwait(false);
 
     /// <summary>Prints what came of it; returns the exit code.</summary>
-    public async Task<int> ActAsync(string action, IEnumerable<KeyValuePair<string, string?>> asked)
+    /// <param name="action">Its name.</param>
+    /// <param name="asked">Its arguments.</param>
+    /// <param name="then">Run once the action is done; returns the outcome that is printed instead.</param>
+    public async Task<int> ActAsync(string action, IEnumerable<KeyValuePair<string, string?>> asked, Func<Task<JsonObject>>? then = null)
     {
         var body = new JsonObject();
         foreach (var (name, value) in asked) body[name] = value;
         var outcome = await SendAsync(HttpMethod.Post, action, await TokenAsync().ConfigureAwait(false), body).ConfigureAwait(false);
+        if (then is not null && $"{outcome["done"]}" == "true") outcome = await then().ConfigureAwait(false);
         Output.Of(given).Show(outcome, people => people.Line($"{outcome["reason"]}"));
         return $"{outcome["done"]}" == "true" ? 0 : 1;
     }
@@ -61,7 +65,7 @@ internal sealed class NodeCall(ParseResult given)
 
     private string Secret()
     {
-        if (given.GetValue(SecretFile) is { } named) return ForeignFile.Read(named).Text;
+        if ((given.GetValue(SecretFile) ?? Environment.GetEnvironmentVariable("Cluster__SecretFile")) is { Length: > 0 } named) return ForeignFile.Read(named).Text;
         if (Environment.GetEnvironmentVariable("Cluster__Secret") is { Length: > 0 } secret) return secret;
         var usual = Path.Combine(Environment.GetEnvironmentVariable("Cluster__Data") ?? "data", "secret");
         return File.Exists(usual) ? ForeignFile.Read(usual).Text : throw new RefusalException("the cluster's secret is needed for a token: set Cluster__Secret, or give --secret-file FILE.");

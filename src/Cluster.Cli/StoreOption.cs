@@ -1,12 +1,10 @@
 using System.CommandLine;
 using System.Data;
-using System.Data.Common;
 using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
 using Microsoft.Data.Sqlite;
-using Npgsql;
 
 namespace ActorCluster.Cli;
 
@@ -27,12 +25,10 @@ internal static class StoreOption
 
     public static async Task<T> ReadAsync<T>(StoreAddress store, Func<StoreView, Task<T>> read)
     {
-        await using DbConnection connection = store.IsPostgres
-            ? new NpgsqlConnection($"{store.ConnectionString};Pooling=false")
-            : new SqliteConnection($"{store.ConnectionString};Mode=ReadOnly;Pooling=false");
         try
         {
-            await connection.OpenAsync().ConfigureAwait(false);
+            await using var session = await store.OpenAsync(SessionKind.Bulk, SqliteOpenMode.ReadOnly).ConfigureAwait(false);
+            var connection = session.Connection;
             await using var moment = connection is SqliteConnection file ? file.BeginTransaction(deferred: true) : connection.BeginTransaction(IsolationLevel.RepeatableRead);
             var db = new StoreSession(connection, moment);
             var tables = await new StoreExam(db, store).TablesAsync().ConfigureAwait(false);
@@ -40,7 +36,7 @@ internal static class StoreOption
         }
         catch (Exception cause) when (StoreAwayException.IsCause(cause))
         {
-            throw new RefusalException($"{StoreLocation.Describe(store)} cannot be read: {cause.Message}");
+            throw new RefusalException($"{StoreLocation.Describe(store)} cannot be read: {cause.Message}", cause);
         }
     }
 
@@ -50,7 +46,7 @@ internal static class StoreOption
 
     public static StoreAddress Parse(string text)
     {
-        var options = text.Split(':', 2, StringSplitOptions.TrimEntries) switch
+        var options = PostgresText.IsUrl(text.Trim()) ? new StoreOptions { Postgres = text.Trim() } : text.Split(':', 2, StringSplitOptions.TrimEntries) switch
         {
             [var kind, { Length: > 0 } file] when kind.Equals("sqlite", StringComparison.OrdinalIgnoreCase) => new StoreOptions { Sqlite = file },
             [var kind, { Length: > 0 } server] when kind.ToLowerInvariant() is "postgres" or "postgresql" => new StoreOptions { Postgres = server },
@@ -60,5 +56,8 @@ internal static class StoreOption
         return StoreLocation.Fault(options) is { } fault ? throw new RefusalException(fault) : StoreLocation.Of(options);
     }
 
-    private static string? FromEnvironment(string kind) => Environment.GetEnvironmentVariable($"Cluster__Store__{kind}") is { Length: > 0 } value ? $"{kind}:{value}" : null;
+    private static string? FromEnvironment(string kind) =>
+        Environment.GetEnvironmentVariable($"Cluster__Store__{kind}") is { Length: > 0 } value ? $"{kind}:{value}"
+        : Environment.GetEnvironmentVariable($"Cluster__Store__{kind}File") is { Length: > 0 } file ? $"{kind}:{SecretFiles.Read($"Cluster__Store__{kind}File", file)}"
+        : null;
 }

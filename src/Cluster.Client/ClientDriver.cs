@@ -225,6 +225,9 @@ internal sealed class ClientDriver : IAsyncDisposable
                 case ClientEffect.Skip(var skipped):
                     _client.Raise(skipped);
                     break;
+                case ClientEffect.Rewind(var rewound):
+                    _client.Raise(rewound);
+                    break;
                 case ClientEffect.Typing(var typing):
                     _client.Raise(typing);
                     break;

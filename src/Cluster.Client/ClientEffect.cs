@@ -16,6 +16,8 @@ internal abstract record ClientEffect
 
     public sealed record Skip(RoomSkipped Room) : ClientEffect;
 
+    public sealed record Rewind(RoomRewound Room) : ClientEffect;
+
     public sealed record Typing(RoomTyping Who) : ClientEffect;
 
     public sealed record RoomsChanged : ClientEffect;

@@ -25,6 +25,7 @@ internal static class ClientFrames
             json.WriteStartObject();
             RoomAddress.Write(json, room.Name);
             json.WriteNumber("after"u8, room.Cursor);
+            if (room.CursorAt > 0) json.WriteNumber("at"u8, room.CursorAt);
             if (newestMax is { } newest && RoomAddress.KindOf(room.Name) != RoomKind.Conference) json.WriteNumber("newest"u8, newest);
             json.WriteEndObject();
         }

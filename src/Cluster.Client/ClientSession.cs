@@ -151,6 +151,7 @@ internal sealed class ClientSession
             case "err": Refused(effects); break;
             case "items": _rooms.Items(_frame.Room, _frame.TakeItems(), effects); break;
             case "skip": _rooms.Skip(_frame.Room, _frame.After ?? 0, effects); break;
+            case "rewind": _rooms.Rewind(_frame.Room, _frame.After ?? 0, effects); break;
             case "left": _rooms.Ended(_frame.Room, _frame.Code, _frame.Message, effects); break;
             case "typing": effects.Add(new ClientEffect.Typing(new RoomTyping(_frame.Room, _frame.User))); break;
             case "rooms": effects.Add(new ClientEffect.RoomsChanged()); break;
@@ -243,8 +244,15 @@ internal sealed class ClientSession
         _commands.Settle(command);
         if (command.OpensRoom) _rooms.Opened(command.Room, _frame.After ?? _frame.Seq);
         else if (command.Kind == CommandKind.Leave) _rooms.Left(command.Room);
-        if (command.Kind == CommandKind.Fill) _rooms.Filled(command, _frame.TakeItems(), _frame.Head, effects);
-        else effects.Add(new ClientEffect.Complete(command, new Answer(null, null, _frame.Seq, _frame.FoundBy(command.Kind))));
+        if (command.Kind == CommandKind.Fill)
+        {
+            _rooms.Filled(command, _frame.TakeItems(), _frame.Head, effects);
+            return;
+        }
+
+        var found = _frame.FoundBy(command.Kind);
+        if (found is HistoryPage page) _rooms.Saw(command.Room, page);
+        effects.Add(new ClientEffect.Complete(command, new Answer(null, null, _frame.Seq, found)));
     }
 
     private void Refused(List<ClientEffect> effects)

@@ -41,6 +41,12 @@ public sealed partial class ClusterClient : IAsyncDisposable
     /// <summary>Some of a room's items were left out, since the client was away; only where <see cref="ClusterClientOptions.NewestMax"/> is given.</summary>
     public event Action<RoomSkipped>? ItemsSkipped;
 
+    /// <summary>
+    /// The server's database went back, by a restore or a fail-over that lost commits. Drop the items that you hold after
+    /// <see cref="RoomRewound.After"/>: <see cref="ItemsReceived"/> goes on from there with what the room has now.
+    /// </summary>
+    public event Action<RoomRewound>? Rewound;
+
     /// <summary>Somebody writes something in a room that the user has joined.</summary>
     public event Action<RoomTyping>? Typing;
 
@@ -109,6 +115,8 @@ public sealed partial class ClusterClient : IAsyncDisposable
         if (change is ConnectionChange.Connected(var node, _)) Moved(node);
         ConnectionChanged?.Invoke(change);
     }
+
+    internal void Raise(RoomRewound rewound) => Rewound?.Invoke(rewound);
 
     internal void Raise(RoomSkipped skipped) => ItemsSkipped?.Invoke(skipped);
 

@@ -6,11 +6,15 @@ namespace ActorCluster.Client;
 internal sealed class FollowedRoom(string name, int heldMax)
 {
     private readonly PriorityQueue<RoomItem, long> _held = new();
+    private (long Seq, long AtUnixMs) _seen;
 
     public string Name { get; } = name;
 
     /// <summary>The last sequence delivered, or that of the join.</summary>
     public long Cursor { get; private set; }
+
+    /// <summary>The time of the item at the cursor, by which the server recognises it; 0 if the client has not seen that item.</summary>
+    public long CursorAt => _seen.Seq == Cursor ? _seen.AtUnixMs : 0;
 
     /// <summary>The newest sequence seen, delivered or not.</summary>
     public long Head { get; private set; }
@@ -40,6 +44,21 @@ internal sealed class FollowedRoom(string name, int heldMax)
     {
         Cursor = after;
         Head = Math.Max(Head, after);
+    }
+
+    /// <summary>What was delivered after this sequence is not the room's history.</summary>
+    public void Rewind(long after)
+    {
+        Cursor = after;
+        _seen = default;
+        Interrupt();
+    }
+
+    /// <summary>Items that the application has got, by the stream or as a page of history.</summary>
+    public void Saw(IReadOnlyList<RoomItem> items)
+    {
+        for (var i = items.Count - 1; i >= 0 && items[i].Seq >= Cursor; i--)
+            if (items[i].Seq == Cursor) _seen = (Cursor, items[i].At.ToUnixTimeMilliseconds());
     }
 
     /// <summary>The user has left; the cursor stays for a join that is on its way already.</summary>

@@ -48,14 +48,14 @@ internal sealed class HostList(IReadOnlyList<Uri> given, TimeSpan connectTimeout
 
     /// <summary>
     /// Takes the server's list; the given hosts stay behind it. The next one is the one after the current. Where the server names a given
-    /// host, the given address stays: it may have a path that the server does not know of.
+    /// host without a path, the given address stays: it may have a path that the server does not know of.
     /// </summary>
     public void Replace(IReadOnlyList<Uri> hosts)
     {
         if (hosts.Count == 0) return; // A node that knows no other is no reason to forget the rest.
         if (given.All(IsSafe)) hosts = [.. hosts.Where(IsSafe)]; // What was told over HTTPS is not carried on in the clear.
         var tried = Math.Min(_tried, 1);
-        _hosts = Distinct([.. hosts.Select(host => given.FirstOrDefault(g => IsSame(g, host)) ?? host), .. given]);
+        _hosts = Distinct([.. hosts.Select(AsGiven), .. given]);
         _next = (IndexOf(Current) + 1) % _hosts.Count; // Not in the list, as behind a load balancer: -1 + 1 is its first.
         _tried = tried;
     }
@@ -70,7 +70,11 @@ internal sealed class HostList(IReadOnlyList<Uri> given, TimeSpan connectTimeout
 
     private static bool IsSafe(Uri host) => host.Scheme == Uri.UriSchemeHttps;
 
-    private static string Key(Uri host) => host.GetLeftPart(UriPartial.Authority);
+    private static string Key(Uri host) => host.GetLeftPart(UriPartial.Path).TrimEnd('/'); // Nodes behind one proxy differ by their paths.
+
+    private Uri AsGiven(Uri host) => given.FirstOrDefault(g => IsSame(g, host))
+        ?? given.FirstOrDefault(g => IsSame(new Uri(g, "/"), host))
+        ?? host;
 
     private static bool IsSame(Uri one, Uri other) => string.Equals(Key(one), Key(other), StringComparison.OrdinalIgnoreCase);
 

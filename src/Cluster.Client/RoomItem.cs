@@ -99,6 +99,11 @@ public sealed record RoomEnded(string Room, string Code, string Message);
 /// <param name="After">What lies between the last item told and this one was left out; <see cref="ClusterClient.HistoryAsync"/> has it.</param>
 public sealed record RoomSkipped(string Room, long After);
 
+/// <summary>A room no longer has its newest items.</summary>
+/// <param name="Room">Which.</param>
+/// <param name="After">The last item that still stands. Edits and deletions after it are undone too, so read earlier pages again.</param>
+public sealed record RoomRewound(string Room, long After);
+
 /// <summary>Somebody writes something now. It is told again every 5 s.</summary>
 /// <param name="Room">Where.</param>
 /// <param name="User">Who.</param>

@@ -63,6 +63,16 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
         effects.Add(new ClientEffect.Skip(new RoomSkipped(name, after)));
     }
 
+    public void Rewind(string name, long after, List<ClientEffect> effects)
+    {
+        if (!_rooms.TryGetValue(name, out var room) || !room.Following || after >= room.Cursor) return;
+        room.Rewind(after);
+        effects.Add(new ClientEffect.Rewind(new RoomRewound(name, after)));
+    }
+
+    /// <summary>The application has read a page of history.</summary>
+    public void Saw(string name, HistoryPage page) => _rooms.GetValueOrDefault(name)?.Saw(page.Items);
+
     public void Filled(PendingCommand fill, IReadOnlyList<RoomItem> items, long head, List<ClientEffect> effects)
     {
         if (!_rooms.TryGetValue(fill.Room, out var room) || room.Fill != fill) return;
@@ -99,6 +109,7 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
 
     private static void Deliver(FollowedRoom room, IReadOnlyList<RoomItem> items, List<ClientEffect> effects)
     {
+        room.Saw(items);
         if (items.Count > 0) effects.Add(new ClientEffect.Deliver(new RoomItems(room.Name, items)));
     }
 

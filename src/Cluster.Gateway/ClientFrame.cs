@@ -67,7 +67,7 @@ internal abstract record ClientFrame
             {
                 if (entry.ValueKind != JsonValueKind.Object || AddressOf(entry) is not { } room || NumberOf(entry, "after", 0) is not (>= 0 and var after) || NumberOf(entry, "newest", -1) is not (>= -1 and var newest))
                     return new Bad("hello: each of rooms needs a room and an after of 0 or more, and a newest of 0 or more if any.");
-                rooms.Add(new ResumedRoom(room, after, newest));
+                rooms.Add(new ResumedRoom(room, after, newest, NumberOf(entry, "at", 0) is > 0 and var at ? at : 0));
             }
         }
         return new Hello(NumberOf(root, "v", -1) ?? -1, token.ValueKind == JsonValueKind.String ? token.GetString() : null, rooms.ToImmutable());

@@ -23,6 +23,7 @@ public static class ClusterEndpoints
 
     /// <summary>Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files. The user is the name of <c>HttpContext.User</c>.</summary>
     /// <remarks>
+    /// A connection is closed when its cookie or token expires, or by <see cref="Sessions.IClientSessions"/>.
     /// The application must call <c>UseWebSockets</c> before. A request that is no WebSocket gets 400, one beyond <c>Cluster:Limits:Connections</c> 503; each with one line that says why. Web pages,
     /// which cannot read that, are told by a last frame; so are those of a foreign origin, since a browser sends the user's cookies along with them.
     /// </remarks>
@@ -95,7 +96,7 @@ public static class ClusterEndpoints
                 KeepAliveTimeout = GatewayLimits.SilenceAfterPing,
             }).ConfigureAwait(false);
             Activity.Current = null; // Else all that is said in days would be one trace.
-            await gateway.ServeAsync(socket, context.User, context.Request.Path.Value!.Split('/')[^1], context.Connection.RemoteIpAddress).ConfigureAwait(false);
+            await gateway.ServeAsync(socket, Credentials.Of(context), context.Request.Path.Value!.Split('/')[^1], context.Connection.RemoteIpAddress).ConfigureAwait(false);
         }
         finally
         {

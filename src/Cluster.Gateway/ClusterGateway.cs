@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.WebSockets;
-using System.Security.Claims;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;
@@ -40,6 +39,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         (_host, _node, _log, _time) = (host, node, log, time ?? TimeProvider.System);
         if (files is not null) Files = new FileDesk(host, files, node.Secrets, _time);
         _rooms = new RoomRelayDriver(host, log.RoomsUnreadable);
+        host.WentBack += ReadAgain; // After the relays' own handler, so that clients which come back find none of the old ones.
         Tokens = new SessionToken(node.Secrets);
         (_ofUsers, _inRooms) = (new MessageRates(node.UserMessages), new MessageRates(node.RoomMessages));
         _clock = new Timer(_ => Tick(), null, TickEvery, TickEvery);
@@ -104,12 +104,12 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     /// <summary>Serves one WebSocket until it ends.</summary>
     /// <param name="socket">Open.</param>
-    /// <param name="principal">Whose it is.</param>
+    /// <param name="credentials">Whose it is.</param>
     /// <param name="path">The last part of its address: addresses of files are relative to it.</param>
     /// <param name="from">The client's address.</param>
-    public async Task ServeAsync(WebSocket socket, ClaimsPrincipal principal, string path, IPAddress? from)
+    public async Task ServeAsync(WebSocket socket, Credentials credentials, string path, IPAddress? from)
     {
-        var user = principal.Identity?.Name;
+        var user = credentials.Principal.Identity?.Name;
         if (_isStopped || _node.IsBackEnd || !_node.Readiness.IsReady)
         {
             await SayByeAsync(socket, "NotServing", $"Node {NodeName} cannot serve now; try the next host.").ConfigureAwait(false);
@@ -120,7 +120,13 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             await SayByeAsync(socket, "NoUser", "The request names no user of 1 to 64 characters; sign in first.").ConfigureAwait(false);
             return;
         }
-        var session = new GatewaySession(this, _host, _rooms, socket, principal, user, path.Length > 0 ? $"{Uri.EscapeDataString(path)}/files/" : "files/", _log) { From = from };
+        if (credentials.ExpiresAt <= UtcNow)
+        {
+            await SayByeAsync(socket, "Expired", "The sign-in has expired; connect again with new credentials.").ConfigureAwait(false);
+            return;
+        }
+
+        var session = new GatewaySession(this, _host, _rooms, socket, credentials, user, path.Length > 0 ? $"{Uri.EscapeDataString(path)}/files/" : "files/", _log) { From = from };
         _sessions[session] = 0;
         if (_isStopped) await SendAwayAsync(session, "The node stops.").ConfigureAwait(false); // It did not see this one.
         await session.RunAsync().ConfigureAwait(false);
@@ -156,6 +162,13 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         }),
     ];
 
+    public int Disconnect(string user, string? session)
+    {
+        var found = _sessions.Keys.Where(open => open.User == user && (session is null || open.Credentials.Session == session)).ToList();
+        found.ForEach(open => open.Dismiss("SignedOut", "This session was ended; sign in again."));
+        return found.Count;
+    }
+
     public async Task StopAsync(string reason)
     {
         _isStopped = true;
@@ -167,6 +180,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public void Dispose()
     {
         _host.RoomsChanged -= TellOfRooms;
+        _host.WentBack -= ReadAgain;
         _clock.Dispose();
         Files?.Dispose();
         _rooms.Dispose();
@@ -188,6 +202,13 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             try { session.Tick(now); }
             catch (Exception cause) { _log.SessionFailed(cause, session.User); } // On a timer's thread it would end the process, and with it everybody's session.
         }
+    }
+
+    /// <summary>Each client says in its next hello what it has seen, and is told how much of that still stands.</summary>
+    private void ReadAgain()
+    {
+        foreach (var (session, _) in _sessions)
+            _ = session.GoAwayAsync(ServerFrames.GoAway("The database went back.", Hosts(session, withSelf: true)), GoAwayLimit, atOnce: true);
     }
 
     private void TellOfRooms(string user)

@@ -27,8 +27,8 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, ImmutableArray<
     /// <exception cref="HostException">Room or store do not answer.</exception>
     public async Task<RoomFile?> FindAsync(string user, string room, string id)
     {
-        var standing = await host.StandingAsync(room, user).ConfigureAwait(false);
-        return standing.JoinedSeq > 0 && await files.FindAsync(room, id).ConfigureAwait(false) is var (file, message) && message >= standing.ReadsFrom ? file : null;
+        var access = RoomAccess.Of(await host.StandingAsync(room, user).ConfigureAwait(false));
+        return access.IsMember && await files.FindAsync(room, id).ConfigureAwait(false) is var (file, message) && access.Covers(message) ? file : null;
     }
 
     public async Task ServeAsync(HttpContext context, string token)

@@ -61,7 +61,7 @@ internal sealed partial class GatewaySession
         try
         {
             var key = KeyOf(command.Room!)!;
-            if (wish is { } asked && _gateway.Policy is { } policy && await policy.WhyNotAsync(_principal, asked, key).ConfigureAwait(false) is { } why)
+            if (wish is { } asked && _gateway.Policy is { } policy && await policy.WhyNotAsync(Credentials.Principal, asked, key).ConfigureAwait(false) is { } why)
             {
                 NoteRefused(command);
                 answer = ServerFrames.Error(command.Id, nameof(RoomRefusal.NotAllowed), why, retry: false);
@@ -93,7 +93,7 @@ internal sealed partial class GatewaySession
         {
             if (_rooms.ContainsKey(command.Room!) || _resuming.ContainsKey(command.Room!)) return null;
         }
-        return Math.Max(RoomKey.KindOf(command.Room!) == RoomKind.Private ? reply.Since - 1 : 0, reply.Head - command.Fields.Newest);
+        return RoomAccess.Of(command.Room!, reply).Clamp(reply.Head - command.Fields.Newest);
     }
 
     private static byte[] AnswerOf(ClientFrame.Command command, RoomReply reply, bool withMembers, long? begins) => reply.Refusal == RoomRefusal.None
@@ -111,7 +111,7 @@ internal sealed partial class GatewaySession
     {
         if (reply is not { Refusal: RoomRefusal.None }) NotDone(room, stay, answer);
         else if (stay.IsLeave) Leave(room, reply.Seq, answer);
-        else Join(room, reply.Since, begins ?? Math.Max(reply.Seq, reply.Since), answer);
+        else Join(room, RoomAccess.Of(room, reply), begins ?? Math.Max(reply.Seq, reply.Since), answer);
     });
 
     private async Task StateAsync(ClientFrame.Command command)

@@ -13,7 +13,7 @@ internal sealed partial class GatewaySession
             return;
         }
         var key = KeyOf(command.Room!)!;
-        if (_gateway.Policy is { } policy && await policy.WhyNotAsync(_principal, RoomWish.Speak, key).ConfigureAwait(false) is { } why)
+        if (_gateway.Policy is { } policy && await policy.WhyNotAsync(Credentials.Principal, RoomWish.Speak, key).ConfigureAwait(false) is { } why)
         {
             AnswerRead(ServerFrames.Error(command.Id, nameof(RoomRefusal.NotAllowed), why, retry: false));
             return;

@@ -26,8 +26,9 @@ internal sealed partial class GatewaySession
             if (await AnswerPageAsync(() => Task.FromResult(Remembered(command))).ConfigureAwait(false)) return;
             throw cause as HostException ?? new HostException(HostFailure.Timeout, $"{RoomKey.Describe(command.Room!, asBeginning: true)} has not answered within {HistoryPatience.TotalSeconds} s; ask again.");
         }
-        if (standing.JoinedSeq == 0) AnswerRead(ServerFrames.Error(command.Id, "NotInRoom", Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
-        else await AnswerPageAsync(async () => await PageAsync(command, standing).ConfigureAwait(false)).ConfigureAwait(false);
+        var access = RoomAccess.Of(standing);
+        if (!access.IsMember) AnswerRead(ServerFrames.Error(command.Id, "NotInRoom", Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
+        else await AnswerPageAsync(async () => await PageAsync(command, access).ConfigureAwait(false)).ConfigureAwait(false);
     }
 
     /// <summary>Answers with a page, if there is one. The command counts as unanswered until then, or a client could have any number of pages read for it.</summary>
@@ -49,14 +50,14 @@ internal sealed partial class GatewaySession
         }
     }
 
-    private async Task<byte[]> PageAsync(ClientFrame.Command command, RoomStanding standing)
+    private async Task<byte[]> PageAsync(ClientFrame.Command command, RoomAccess access)
     {
         try
         {
-            var page = PageOf(command, standing.ReadsFrom, standing.Head);
-            var read = await (page.IsBackwards ? BackwardsAsync(command, page) : ForwardsAsync(command, page, standing.Head)).ConfigureAwait(false);
+            var page = PageOf(command, access);
+            var read = await (page.IsBackwards ? BackwardsAsync(command, page) : ForwardsAsync(command, page, access.Head)).ConfigureAwait(false);
             return read is not null
-                ? HistoryPage(command, page, read.ConvertAll(item => Seen(item, standing.ReadsFrom)), standing.Head)
+                ? HistoryPage(command, page, Readable(read, page, access), access.Head)
                 : Remembered(command) ?? ServerFrames.Error(command.Id, "StoreUnavailable", "The store is out of reach; ask again.", retry: true);
         }
         catch (InvalidDataException unreadable)
@@ -66,9 +67,14 @@ internal sealed partial class GatewaySession
     }
 
     /// <summary>What is asked for, without what the user may not read.</summary>
-    private static HistoryRange PageOf(ClientFrame.Command command, long readsFrom, long head) => command.Fields.Before is > 0 and var asked && Math.Min(asked, head + 1) is var before
-        ? new HistoryRange(Math.Max(readsFrom - 1, before - 1 - command.Limit), before, (int)command.Limit, IsBackwards: true)
-        : new HistoryRange(Math.Max(readsFrom - 1, command.After), long.MaxValue, (int)command.Limit, IsBackwards: false);
+    private static HistoryRange PageOf(ClientFrame.Command command, RoomAccess access) =>
+        command.Fields.Before is > 0 and var asked && Math.Min(asked, access.Head + 1) is var before
+            ? new HistoryRange(access.Clamp(before - 1 - command.Limit), before, (int)command.Limit, IsBackwards: true)
+            : new HistoryRange(access.Clamp(command.After), long.MaxValue, (int)command.Limit, IsBackwards: false);
+
+    /// <summary>The page may have been read long after the room was asked, and the user removed in between.</summary>
+    private static List<RoomItem> Readable(List<RoomItem> items, HistoryRange page, RoomAccess access) =>
+        [.. items.Where(item => item.Seq < page.Before && access.Covers(item.Seq)).Select(access.Shown)];
 
     /// <summary>In parts, since messages may be long: no more is read than one part beyond what the frame takes. Null: the store is away.</summary>
     private async Task<List<RoomItem>?> ForwardsAsync(ClientFrame.Command command, HistoryRange page, long head)
@@ -105,12 +111,14 @@ internal sealed partial class GatewaySession
     private byte[]? Remembered(ClientFrame.Command command)
     {
         RoomCursor? cursor;
-        RoomRelay? relay;
-        lock (_lock) relay = _rooms.TryGetValue(command.Room!, out cursor) && !cursor.HasEnded && !cursor.HasLeft ? cursor.Relay : null;
-        if (relay is null) return null;
-        var (page, items) = (PageOf(command, cursor!.ReadsFrom, relay.Newest), new List<RoomItem>());
-        if (!relay.TryRead(page.After, items, page.Limit, out var last) || last is not { } head) return null;
-        return HistoryPage(command, page, [.. items.Where(i => i.Seq < page.Before).Select(i => Seen(i, cursor.ReadsFrom))], head, isStale: true);
+        lock (_lock) cursor = _rooms.GetValueOrDefault(command.Room!);
+        var head = cursor?.Relay?.Newest ?? 0; // Before the membership is checked, so that the check covers all of the page.
+        if (RelayOfMember(cursor) is not { } relay) return null;
+
+        var access = cursor!.Access with { Head = head };
+        var page = PageOf(command, access);
+        var items = new List<RoomItem>();
+        return relay.TryRead(page.After, items, page.Limit, out _) ? HistoryPage(command, page, Readable(items, page, access), head, isStale: true) : null;
     }
 
     private static byte[] HistoryPage(ClientFrame.Command command, HistoryRange page, List<RoomItem> items, long head, bool isStale = false)

@@ -17,7 +17,10 @@ internal sealed partial class GatewaySession : IPresenceListener
         if (_tokenAt != default) Answer(ServerFrames.Rooms()); // The welcome comes first.
     }
 
-    public void TellOfTyping(string room, string user) => Answer(ServerFrames.Typing(room, user));
+    public void TellOfTyping(RoomCursor cursor, string user)
+    {
+        if (RelayOfMember(cursor) is not null) Answer(ServerFrames.Typing(cursor.Room, user));
+    }
 
     private async Task RoomsAsync(ClientFrame.Command command) => AnswerRead(
         await _host.RoomsOfAsync(User).ConfigureAwait(false) is { } rooms
@@ -31,9 +34,9 @@ internal sealed partial class GatewaySession : IPresenceListener
 
     private async Task SearchAsync(ClientFrame.Command command)
     {
-        var standing = command.Room is { } asked ? await _host.StandingAsync(KeyOf(asked)!, User).ConfigureAwait(false) : null;
-        if (standing is { JoinedSeq: 0 }) AnswerRead(ServerFrames.Error(command.Id, nameof(RoomRefusal.NotInRoom), Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
-        else await AnswerPageAsync(async () => standing is null ? await FoundAsync(command).ConfigureAwait(false) : await FoundInAsync(command, standing).ConfigureAwait(false)).ConfigureAwait(false);
+        RoomAccess? access = command.Room is { } asked ? RoomAccess.Of(await _host.StandingAsync(KeyOf(asked)!, User).ConfigureAwait(false)) : null;
+        if (access is { IsMember: false }) AnswerRead(ServerFrames.Error(command.Id, nameof(RoomRefusal.NotInRoom), Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
+        else await AnswerPageAsync(async () => await (access is { } one ? FoundInAsync(command, one) : FoundAsync(command)).ConfigureAwait(false)).ConfigureAwait(false);
     }
 
     private async Task<byte[]> FoundAsync(ClientFrame.Command command) =>
@@ -41,10 +44,10 @@ internal sealed partial class GatewaySession : IPresenceListener
             ? ServerFrames.Ok(command.Id, w => RoomFrames.WriteFound(w, [.. all.Take(FittingOf(all.Select(f => f.Item))).Select(f => (RoomFrames.AddressFor(User, f.Room), f.Item))]))
             : StoreAway(command);
 
-    private async Task<byte[]> FoundInAsync(ClientFrame.Command command, RoomStanding standing)
+    private async Task<byte[]> FoundInAsync(ClientFrame.Command command, RoomAccess access)
     {
-        var before = command.Fields.Before > 0 ? Math.Min(command.Fields.Before, standing.Head + 1) : standing.Head + 1;
-        if (await _host.SearchAsync(KeyOf(command.Room!)!, command.Text!, before, standing.ReadsFrom, (int)command.Limit).ConfigureAwait(false) is not var (found, goesOn)) return StoreAway(command);
+        var before = command.Fields.Before > 0 ? Math.Min(command.Fields.Before, access.Head + 1) : access.Head + 1;
+        if (await _host.SearchAsync(KeyOf(command.Room!)!, command.Text!, before, access.From, (int)command.Limit).ConfigureAwait(false) is not var (found, goesOn)) return StoreAway(command);
         var shown = found.Take(FittingOf(found)).ToList();
         if (shown.Count < found.Count) goesOn = shown[^1].Seq;
         return ServerFrames.Ok(command.Id, w =>
@@ -71,7 +74,7 @@ internal sealed partial class GatewaySession : IPresenceListener
     {
         var key = KeyOf(command.Room!)!;
         var standing = await _host.StandingAsync(key, User).ConfigureAwait(false);
-        if (standing.JoinedSeq == 0) AnswerRead(ServerFrames.Error(command.Id, nameof(RoomRefusal.NotInRoom), Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
+        if (!RoomAccess.Of(standing).IsMember) AnswerRead(ServerFrames.Error(command.Id, nameof(RoomRefusal.NotInRoom), Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
         else if (await _host.MembersAsync(key, command.Fields.Behind, (int)command.Limit).ConfigureAwait(false) is not { } members) AnswerRead(StoreAway(command));
         else
         {

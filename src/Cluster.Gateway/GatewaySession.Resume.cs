@@ -20,13 +20,14 @@ internal sealed partial class GatewaySession
         {
             if (!_resuming.TryAdd(resumed.Room, resumed)) return; // Named twice.
         }
-        _ = ResumeAsync(resumed.Room);
+        _ = ResumeAsync(resumed);
     }
 
     private static string NotHosted(string room) => ConferenceKey.Is(room) ? "This server hosts no conferences." : "This server hosts no chat rooms.";
 
-    private async Task ResumeAsync(string room)
+    private async Task ResumeAsync(ResumedRoom resumed)
     {
+        var room = resumed.Room;
         var (isGone, failures) = (false, 0);
         while (!_closed.IsCancellationRequested)
         {
@@ -34,7 +35,7 @@ internal sealed partial class GatewaySession
             try
             {
                 var standing = await _host.StandingAsync(KeyOf(room)!, User).ConfigureAwait(false);
-                if (IsResumed(room, standing, isGone)) return;
+                if (standing.JoinedSeq > 0 ? await ContinueAsync(resumed, standing).ConfigureAwait(false) : IsToldOfAbsence(resumed, isGone)) return;
                 isGone = true;
             }
             catch (HostException failure) when (failure.Kind is HostFailure.NotHosted)
@@ -52,25 +53,34 @@ internal sealed partial class GatewaySession
         }
     }
 
-    /// <summary>Takes the room's answer; false when it is to be asked again.</summary>
-    private bool IsResumed(string room, RoomStanding standing, bool isGone)
+    /// <summary>False once the client has joined or left the room on this connection. Under the lock.</summary>
+    private bool IsResuming(ResumedRoom resumed) => _resuming.TryGetValue(resumed.Room, out var present) && present == resumed;
+
+    /// <summary>The user is no member. False when the room is to be asked again before the client is told.</summary>
+    private bool IsToldOfAbsence(ResumedRoom resumed, bool wasGone)
     {
-        ResumedRoom resumed;
         lock (_lock)
         {
-            if (!_resuming.TryGetValue(room, out resumed)) return true; // Joined or left meanwhile.
-            if (standing.JoinedSeq == 0)
-            {
-                // Perhaps by a leave whose answer the client did not get: it comes again, and its answer ends the stream as it should.
-                if (!isGone || _stays.LeavesUnderWay(room) > 0) return false;
-                _resuming.Remove(room);
-                Answer(ServerFrames.Left(room, "NotInRoom", Explain(RoomRefusal.NotInRoom, room))); // In one moment: a join that is answered next must be told of behind it.
-                return true;
-            }
+            if (!IsResuming(resumed)) return true;
+            // Perhaps by a leave whose answer the client did not get: it comes again, and its answer ends the stream as it should.
+            if (!wasGone || _stays.LeavesUnderWay(resumed.Room) > 0) return false;
+            _resuming.Remove(resumed.Room);
+            // In one moment: a join that is answered next must be told of after it.
+            Answer(ServerFrames.Left(resumed.Room, "NotInRoom", Explain(RoomRefusal.NotInRoom, resumed.Room)));
+            return true;
         }
-        var after = Math.Max(resumed.After == 0 ? standing.JoinedSeq : resumed.After, standing.ReadsFrom - 1);
-        var isCut = resumed.Newest >= 0 && standing.Head - resumed.Newest > after;
-        Follow(room, isCut ? standing.Head - resumed.Newest : after, standing.JoinedSeq, standing.ReadsFrom, isResumption: true, isCut);
+    }
+
+    /// <summary>Streams the room from the client's cursor, as far as that is the room's history and the user may read it.</summary>
+    private async Task<bool> ContinueAsync(ResumedRoom resumed, RoomStanding standing)
+    {
+        var access = RoomAccess.Of(standing);
+        var claimed = resumed.After == 0 ? standing.JoinedSeq : resumed.After;
+        var shared = await _relays.SharedAsync(KeyOf(resumed.Room)!, claimed, resumed.After == 0 ? 0 : resumed.At, standing).ConfigureAwait(false);
+        List<byte[]> first = shared < claimed ? [ServerFrames.Rewind(resumed.Room, shared)] : [];
+        var after = access.Clamp(shared);
+        if (resumed.Newest >= 0 && standing.Head - resumed.Newest > after) first.Add(ServerFrames.Skip(resumed.Room, after = standing.Head - resumed.Newest));
+        Follow(resumed.Room, after, access, resumed, first);
         return true;
     }
 }

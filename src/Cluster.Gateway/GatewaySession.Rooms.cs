@@ -11,12 +11,12 @@ internal sealed partial class GatewaySession
     private readonly Dictionary<string, RoomCursor> _rooms = new(StringComparer.Ordinal);
 
     /// <param name="room">As the client calls it.</param>
-    /// <param name="since">The sequence since which the user is a member; 0: he is none any more, and an old join was repeated.</param>
+    /// <param name="access">No member's if an old join was repeated.</param>
     /// <param name="after">Behind which item the stream begins.</param>
     /// <param name="ok">The answer.</param>
-    private void Join(string room, long since, long after, byte[] ok)
+    private void Join(string room, RoomAccess access, long after, byte[] ok)
     {
-        if (since == 0)
+        if (!access.IsMember)
         {
             lock (_lock) _resuming.Remove(room);
             Answer(ok);
@@ -24,20 +24,27 @@ internal sealed partial class GatewaySession
             return;
         }
         RoomCursor? cursor;
+        ResumedRoom? again = null;
         lock (_lock)
         {
-            // Behind a leave whose end is still being streamed: answered when that is, and the stream begins again.
-            if (_rooms.TryGetValue(room, out cursor) && cursor.Turns.Count > 0) cursor.Turns.Enqueue(new RoomCursor.Turn(true, since, ok, Now));
-            else if (cursor is null && _resuming.Remove(room, out var resumed)) after = Math.Max(after, resumed.After);
-            if (cursor is { Turns.Count: 0 }) cursor = null;
+            if (_rooms.TryGetValue(room, out cursor))
+            {
+                // The membership that is streamed has ended, by others or on another connection, and the stream has yet to get there.
+                if (cursor.Turns.Count == 0 && access.Since > cursor.Access.Since) cursor.Turns.Enqueue(new RoomCursor.Turn(false, access.Since - 1, null, Now));
+                // After a leave whose end is still being streamed: answered when that is, and the stream begins again.
+                if (cursor.Turns.Count > 0) cursor.Turns.Enqueue(new RoomCursor.Turn(true, access.Since, ok, Now, access));
+            }
+            else if (_resuming.Remove(room, out var resumed) && resumed.After >= after)
+            {
+                again = _resuming[room] = resumed with { Joins = resumed.Joins + 1 }; // The cursor is the client's, so the room must confirm it.
+            }
+
+            if (cursor is not { Turns.Count: > 0 }) Answer(ok);
+            else if (Enqueue(cursor)) Wake();
         }
-        if (cursor is not null)
-        {
-            MarkDirty(cursor);
-            return;
-        }
-        Answer(ok);
-        Follow(room, after, since, RoomKey.KindOf(room) == RoomKind.Private ? since : 1);
+
+        if (again is { } claimed) _ = ResumeAsync(claimed);
+        else if (cursor is null) Follow(room, after, access);
     }
 
     private void Leave(string room, long seq, byte[] ok)
@@ -48,12 +55,17 @@ internal sealed partial class GatewaySession
         {
             if (_resuming.Remove(room, out var resumed) && resumed.After > 0 && resumed.After < seq && !_rooms.ContainsKey(room)) resumedFrom = resumed.After;
         }
-        if (RoomKey.KindOf(room) == RoomKind.Private && resumedFrom is not null)
+        if (resumedFrom is { } from)
         {
-            Answer(ServerFrames.Cut(ok)); // From where on he might read it, nobody knows any more.
-            return;
+            if (RoomAccess.OfFormerMember(room, seq) is not { IsMember: true } former)
+            {
+                Answer(ServerFrames.Cut(ok));
+                return;
+            }
+
+            Follow(room, from, former);
         }
-        if (resumedFrom is { } from) Follow(room, from, from, 1);
+
         RoomCursor? cursor;
         lock (_lock)
         {
@@ -80,20 +92,19 @@ internal sealed partial class GatewaySession
 
     /// <param name="room">Name of the room.</param>
     /// <param name="after">What the client has.</param>
-    /// <param name="since">Of the user's join.</param>
-    /// <param name="readsFrom">The first item that the user may read.</param>
-    /// <param name="isResumption">Only if the room of the hello is still to be resumed. 1. The room answers that the user is a member. 2. The client's leave and join are
+    /// <param name="access">What the user may read.</param>
+    /// <param name="resumed">Only if this room of the hello is still to be resumed. 1. The room answers that the user is a member. 2. The client's leave and join are
     /// executed. 3. Following from where the hello stood, now, would show that leave as the end, and nothing after the join.</param>
-    /// <param name="isCut">The client is told that older items are left out.</param>
-    private void Follow(string room, long after, long since, long readsFrom, bool isResumption = false, bool isCut = false)
+    /// <param name="first">Frames that tell the client where the stream begins.</param>
+    private void Follow(string room, long after, RoomAccess access, ResumedRoom? resumed = null, List<byte[]>? first = null)
     {
         RoomCursor? cursor = null;
         lock (_lock)
         {
-            if (isResumption && !_resuming.Remove(room)) return;
+            if (resumed is { } entry && !(IsResuming(entry) && _resuming.Remove(room))) return;
             if (_isClosing || _rooms.ContainsKey(room)) return; // Streamed already: it goes on where it is.
-            if (_rooms.Count < GatewayLimits.RoomsPerSession) _rooms.Add(room, cursor = new RoomCursor(this, room, after, since, readsFrom));
-            if (cursor is not null && isCut) Answer(ServerFrames.Skip(room, after)); // Before anything of the stream.
+            if (_rooms.Count < GatewayLimits.RoomsPerSession) _rooms.Add(room, cursor = new RoomCursor(this, room, access.Clamp(after), access));
+            if (cursor is not null) first?.ForEach(Answer); // Before anything of the stream.
         }
         if (cursor is null)
         {
@@ -174,9 +185,13 @@ internal sealed partial class GatewaySession
                 var isCut = !turn.IsJoin && !cursor.HasLeft && cursor.After < turn.Seq;
                 if (isCut && Now - (turn.Since > cursor.SentAt ? turn.Since : cursor.SentAt) < LeaveShownWithin) break;
                 cursor.Turns.Dequeue();
-                Answer(isCut ? ServerFrames.Cut(turn.Ok) : turn.Ok);
+                if (turn.Ok is { } ok) Answer(isCut ? ServerFrames.Cut(ok) : ok);
                 cursor.HasLeft = !turn.IsJoin;
-                if (turn.IsJoin) (cursor.After, cursor.Since, cursor.HeldSince, isAgain) = (turn.Seq, turn.Seq, null, true);
+                if (!turn.IsJoin) continue;
+                cursor.After = turn.Seq;
+                cursor.Access = turn.Access;
+                cursor.HeldSince = null;
+                isAgain = true;
             }
             // In one moment with the last turn: a join or leave that is answered next must find the room gone, or it would take its turn in a stream that ends.
             if (cursor.HasLeft) ended = End(cursor);

@@ -64,7 +64,7 @@ internal sealed partial class GatewaySession
                 continue;
             }
             var item = _items[i++];
-            _frame.Add(cursor.Prefix, ServerFrames.Item(Seen(item, cursor.ReadsFrom)));
+            _frame.Add(cursor.Prefix, ServerFrames.Item(cursor.Access.Shown(item)));
             cursor.After = item.Seq;
             cursor.HeldSince = null;
             if (!IsOwnLeave(cursor, item)) continue;
@@ -92,17 +92,14 @@ internal sealed partial class GatewaySession
         return ServerFrames.Digest(_items[from].Seq, _items[to - 1].Seq, joined, left, _items[to - 1].MembersAfter ?? 0, _items[to - 1].AtUnixMs);
     }
 
-    /// <summary>As a user sees it: not the new text of a message that he may not read.</summary>
-    private static RoomItem Seen(RoomItem item, long readsFrom) => item.Event is RoomEvent.Edited edited && edited.Of < readsFrom ? item with { Event = edited with { Text = null }, Encoded = null } : item;
+    private bool IsOwnLeave(RoomCursor cursor, RoomItem item) => cursor.Access.EndsWith(item, User);
 
-    private bool IsOwnLeave(RoomCursor cursor, RoomItem item) => item.Seq > cursor.Since && item.Event switch
+    /// <summary>The relay of a stream whose user is still a member, as far as this node knows; else null. The stream itself may lag behind.</summary>
+    private RoomRelay? RelayOfMember(RoomCursor? cursor)
     {
-        RoomEvent.Left left => left.User == User,
-        ConferenceEvent.Did { Act: ConferenceAct.End } => true,
-        ConferenceEvent.Did { Act: ConferenceAct.Remove } removed => removed.Whom == User,
-        RoomEvent.Managed { Act: RoomAct.Remove or RoomAct.Ban } removed => removed.Whom == User,
-        _ => false,
-    };
+        lock (_lock)
+            return cursor is { HasEnded: false, HasLeft: false, Relay: { } relay } && relay.HasNoneFrom(cursor.After, item => IsOwnLeave(cursor, item)) ? relay : null;
+    }
 
     private async Task AgainLaterAsync(RoomCursor cursor)
     {

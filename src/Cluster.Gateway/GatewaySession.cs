@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.WebSockets;
-using System.Security.Claims;
 using System.Security.Cryptography;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
@@ -26,20 +25,21 @@ internal sealed partial class GatewaySession
     private volatile bool _isClosing;
     private TimeSpan _tokenAt;
     private int _badFrames;
-    private readonly ClaimsPrincipal _principal;
     private readonly bool _isAdmin;
     private ClientId _client;
     private int _spreadMs;
     private readonly string _filesAt;
 
-    public GatewaySession(ClusterGateway gateway, IChatHost host, RoomRelayDriver relays, WebSocket socket, ClaimsPrincipal principal, string user, string filesAt, ILogger log)
+    public GatewaySession(ClusterGateway gateway, IChatHost host, RoomRelayDriver relays, WebSocket socket, Credentials credentials, string user, string filesAt, ILogger log)
     {
-        (_gateway, _host, _relays, _socket, _principal, User, _filesAt, _log) = (gateway, host, relays, socket, principal, user, filesAt, log);
-        _isAdmin = principal.IsInRole("admin");
+        (_gateway, _host, _relays, _socket, Credentials, User, _filesAt, _log) = (gateway, host, relays, socket, credentials, user, filesAt, log);
+        _isAdmin = credentials.Principal.IsInRole("admin");
         _stays = new StayOrder(_lock);
     }
 
     public string User { get; }
+
+    public Credentials Credentials { get; }
 
     public IPAddress? From { get; init; }
 
@@ -82,6 +82,9 @@ internal sealed partial class GatewaySession
         if (!_drained.Task.IsCompleted) _socket.Abort();
     }
 
+    /// <summary>Closes the connection of a user who may no longer use it: nothing more is sent or carried out.</summary>
+    public void Dismiss(string code, string message) => _ = GoAwayAsync(ServerFrames.Bye(code, message), Farewell, atOnce: true);
+
     /// <summary>To be called about four times a second: what waits for time alone.</summary>
     public void Tick(TimeSpan now)
     {
@@ -92,6 +95,7 @@ internal sealed partial class GatewaySession
             Answer(ServerFrames.Token(_gateway.Tokens.Issue(User, _client, _gateway.UtcNow)));
         }
         if (_isClosing) return;
+        if (Credentials.ExpiresAt is { } expiry && expiry <= _gateway.UtcNow) Dismiss("Expired", "The sign-in has expired; connect again with new credentials.");
         if (_tokenAt != default && _gateway.SpreadMs is var spread && Math.Abs(spread - _spreadMs) > Math.Max(SpreadStepMs, _spreadMs / 2)) Answer(ServerFrames.Spread(_spreadMs = spread));
         if (!IsTooSlow(now)) return;
         _log.TooSlow(User);
@@ -154,6 +158,7 @@ internal sealed partial class GatewaySession
             switch (await NextAsync(GatewayLimits.FrameBytes, _closed.Token).ConfigureAwait(false))
             {
                 case null:
+                case not null when _isClosing:
                     return;
                 case ClientFrame.Command command:
                     Execute(command);

@@ -4,18 +4,15 @@ namespace ActorCluster.Gateway;
 
 /// <summary>How far one session has been sent one room.</summary>
 /// <remarks>Owned by the session's pump, but for the fields that say so.</remarks>
-internal sealed class RoomCursor(GatewaySession session, string room, long after, long since, long readsFrom) : IRoomFollower
+internal sealed class RoomCursor(GatewaySession session, string room, long after, RoomAccess access) : IRoomFollower
 {
     private bool _isDirty;
 
     /// <summary>As the client calls it.</summary>
     public string Room { get; } = room;
 
-    /// <summary>Of the user's join: what he left before that ends no stream.</summary>
-    public long Since { get; set; } = since;
-
-    /// <summary>The first item that the user may read.</summary>
-    public long ReadsFrom { get; } = readsFrom;
+    /// <summary>Of the membership that is streamed.</summary>
+    public RoomAccess Access { get; set; } = access;
 
     public string? User => session.User;
 
@@ -55,9 +52,14 @@ internal sealed class RoomCursor(GatewaySession session, string room, long after
 
     void IRoomFollower.Typing(string user)
     {
-        if (user != session.User) session.TellOfTyping(Room, user);
+        if (user != session.User) session.TellOfTyping(this, user);
     }
 
     /// <summary>A leave ends the stream at its sequence, a join begins it again after its own; either is answered then.</summary>
-    internal readonly record struct Turn(bool IsJoin, long Seq, byte[] Ok, TimeSpan Since);
+    /// <param name="IsJoin">Else it is a leave.</param>
+    /// <param name="Seq">Of either.</param>
+    /// <param name="Ok">The answer; null for the end of a membership that this connection did not ask for.</param>
+    /// <param name="Since">When it began to wait.</param>
+    /// <param name="Access">With a join: of the new membership.</param>
+    internal readonly record struct Turn(bool IsJoin, long Seq, byte[]? Ok, TimeSpan Since, RoomAccess Access = default);
 }

@@ -55,12 +55,10 @@ internal static class ServerFrames
     });
 
     /// <summary>What lies before is left out.</summary>
-    public static byte[] Skip(string room, long after) => Write(w =>
-    {
-        w.WriteString("op", "skip");
-        WriteAddress(w, room);
-        w.WriteNumber("after", after);
-    });
+    public static byte[] Skip(string room, long after) => Moved("skip", room, after);
+
+    /// <summary>What the client has after this item is not the room's history.</summary>
+    public static byte[] Rewind(string room, long after) => Moved("rewind", room, after);
 
     public static byte[] Typing(string room, string user) => Write(w =>
     {
@@ -177,6 +175,13 @@ internal static class ServerFrames
         w.WriteNumber("left", left);
         w.WriteNumber("members", members);
         w.WriteNumber("at", at);
+    });
+
+    private static byte[] Moved(string op, string room, long after) => Write(w =>
+    {
+        w.WriteString("op", op);
+        WriteAddress(w, room);
+        w.WriteNumber("after", after);
     });
 
     private static void WriteHosts(Utf8JsonWriter w, IEnumerable<ChatNode> hosts)

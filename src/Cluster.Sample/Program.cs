@@ -7,6 +7,12 @@ using Akka.Hosting;
 // The server that an operator runs: one node of the cluster, its gateway, and a small chat page.
 const string DefaultUrl = "http://localhost:8080";
 
+if (Usage.IsAsked(args))
+{
+    Console.WriteLine(Usage.Text);
+    return 0;
+}
+
 return OperatingSystem.IsWindows() && args is ["--service", var folder, .. var rest]
     ? WindowsService.Run(folder, stop => ClusterHost.RunAsync(rest, Build, stop))
     : await ClusterHost.RunAsync(args, Build);
@@ -30,10 +36,10 @@ static WebApplication Build(string[] args)
     builder.Logging.AddFilter("Akka.Hosting", LogLevel.None);
     if (builder.Configuration["urls"] is null && builder.Configuration["http_ports"] is null) builder.WebHost.UseUrls(DefaultUrl);
 
-    var data = builder.Configuration["Cluster:Data"] ?? "data";
-    if (string.IsNullOrEmpty(builder.Configuration["Cluster:Secret"])) builder.Configuration["Cluster:Secret"] = SampleSecret.In(data);
+    var data = builder.Configuration["Cluster:Data"]?.Trim() ?? "data";
+    if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Secret")) builder.Configuration["Cluster:Secret"] = SampleSecret.In(data);
     builder.Services.AddClusterGateway();
-    builder.Services.AddSignIn(builder.Configuration, data);
+    builder.Services.AddSignIn(builder.Configuration);
     builder.Services.AddOperators();
     if (builder.Configuration[SampleTelemetry.Endpoint] is { Length: > 0 }) builder.Services.AddOtlp(builder.Configuration["Cluster:Node:Name"] ?? Environment.MachineName);
     builder.Services.AddAkka("collab", akka => akka
@@ -42,8 +48,9 @@ static WebApplication Build(string[] args)
             defaults.Data = data;
             defaults.Node.Name = "node1";
             defaults.Node.Clients = ClientUrl(builder.Configuration["urls"]);
-            if (string.IsNullOrEmpty(builder.Configuration["Cluster:Store:Postgres"])) defaults.Store.Sqlite = Path.Combine(data, "cluster.db");
+            if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Store:Postgres")) defaults.Store.Sqlite = Path.Combine(data, "cluster.db");
         })
+        .WithAccounts()
         .WithPresence()
         .WithChatRooms()
         .WithConferences()

@@ -19,19 +19,10 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     internal static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private const int NotesMax = 10_000;
-    private const int ThreadsMin = 32;
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-test-");
     private readonly ConcurrentQueue<TestNode> _nodes = [];
     private readonly ConcurrentQueue<string> _notes = [];
-
-    // The pool has a thread for each core, and adds one or two a second where all are blocked. The test runner keeps two, and hosts that start or stop
-    // and calls to SQLite block others: all nodes would stand still for seconds, and lose terms and members.
-    static TestCluster()
-    {
-        ThreadPool.GetMinThreads(out var workers, out var ports);
-        ThreadPool.SetMinThreads(Math.Max(workers, ThreadsMin), ports);
-    }
 
     /// <summary>What your program adds after <c>WithClusterNode</c>. Run for each life of each node.</summary>
     public Action<AkkaConfigurationBuilder> With { get; init; } = _ => { };

@@ -115,6 +115,7 @@ internal sealed class VectorRun(JsonObject script)
             case ClientEffect.Deliver(var items): return new() { ["items"] = Of(items.Room, "items", VectorItems.Plain(items.Items)) };
             case ClientEffect.EndRoom(var room): return new() { ["ended"] = Of(room.Room, "code", room.Code) };
             case ClientEffect.Skip(var skipped): return new() { ["skipped"] = Of(skipped.Room, "after", skipped.After) };
+            case ClientEffect.Rewind(var rewound): return new() { ["rewound"] = Of(rewound.Room, "after", rewound.After) };
             case ClientEffect.Typing(var typing): return new() { ["typing"] = Of(typing.Room, "user", typing.User) };
             case ClientEffect.RoomsChanged: return new() { ["rooms"] = "changed" };
             case ClientEffect.Disconnect: return new() { ["close"] = true };

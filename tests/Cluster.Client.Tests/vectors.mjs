@@ -77,6 +77,7 @@ function told(state, effect) {
   if (effect.deliver) return { items: { ...where(effect.deliver.room), items: effect.deliver.items.map(plain) } };
   if (effect.endRoom) return { ended: { ...where(effect.endRoom.room), code: effect.endRoom.code } };
   if (effect.skip) return { skipped: { ...where(effect.skip.room), after: effect.skip.after } };
+  if (effect.rewind) return { rewound: { ...where(effect.rewind.room), after: effect.rewind.after } };
   if (effect.typing) return { typing: { ...where(effect.typing.room), user: effect.typing.user } };
   if (effect.roomsChanged) return { rooms: 'changed' };
   if (effect.disconnect) return { close: true };

@@ -7,16 +7,16 @@ internal static class Eventually
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
-    public static Task IsAsync(string what, Func<bool> holds, Func<string> found) =>
-        IsAsync(what, () => Task.FromResult(holds()), found);
+    public static Task IsAsync(string what, Func<bool> holds, Func<string> found, TimeSpan? within = null) =>
+        IsAsync(what, () => Task.FromResult(holds()), found, within);
 
-    public static async Task IsAsync(string what, Func<Task<bool>> holds, Func<string> found)
+    public static async Task IsAsync(string what, Func<Task<bool>> holds, Func<string> found, TimeSpan? within = null)
     {
         var since = Stopwatch.GetTimestamp();
         using var again = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
         while (!await holds())
         {
-            if (Stopwatch.GetElapsedTime(since) > Limit) Assert.Fail($"Expected within {Limit.TotalSeconds} s: {what}. Found: {found()}");
+            if (Stopwatch.GetElapsedTime(since) > (within ?? Limit)) Assert.Fail($"Expected within {(within ?? Limit).TotalSeconds} s: {what}. Found: {found()}");
             await again.WaitForNextTickAsync();
         }
     }

@@ -9,23 +9,45 @@ namespace ActorCluster.Cli.Verbs;
 /// <summary>Examines the whole store, and adds what running nodes have found.</summary>
 internal static class CheckVerb
 {
-    public static Command Make() => StoreOption.Reading(new Command("check", "Looks for what is wrong with store, regions and settings; exits with 1 for a fault."), RunAsync);
+    public static Command Make()
+    {
+        var verb = new Command("check", "Looks for what is wrong with store, regions and settings; exits with 1 for a fault.") { StoreOption.Store };
+        verb.SetAction(async (given, _) =>
+        {
+            var store = StoreOption.AddressOf(given);
+            try
+            {
+                return await StoreOption.ReadAsync(store, view => RunAsync(view, Output.Of(given))).ConfigureAwait(false);
+            }
+            catch (RefusalException unread) when (StoreErrors.DamageIn(unread) is { } damage)
+            {
+                return Report(store, [Finding.OfDamage(StoreErrors.Describe(damage))], 0, Output.Of(given));
+            }
+        });
+        return verb;
+    }
 
     public static JsonArray Listed(IEnumerable<Finding> findings) => Output.List(findings.Select(f => new JsonObject { ["kind"] = f.Kind, ["text"] = f.Text }));
 
     private static async Task<int> RunAsync(StoreView store, Output output)
     {
         var (exam, events) = (new StoreExam(store.Db, store.Address), 0L);
+        if (await exam.DamageAsync().ConfigureAwait(false) is { Count: > 0 } damage) return Report(store.Address, damage, 0, output);
         List<Finding> found = [.. await exam.KeysAsync().ConfigureAwait(false), .. await exam.ServerAsync().ConfigureAwait(false), .. await store.FindingsAsync().ConfigureAwait(false)];
         if (store.Tables.Contains(JournalSchema.Journal) || store.Tables.Contains(JournalSchema.Snapshots))
         {
             found.AddRange([.. await exam.DoublesAsync().ConfigureAwait(false), .. await exam.GapsAsync().ConfigureAwait(false)]);
             events = await store.Db.CountAsync($"SELECT count(*) FROM {store.Address.Table(JournalSchema.Journal)}").ConfigureAwait(false);
         }
+        return Report(store.Address, found, events, output);
+    }
+
+    private static int Report(StoreAddress store, List<Finding> found, long events, Output output)
+    {
         var (faults, warnings) = (found.FindAll(f => f.IsFault), found.FindAll(f => !f.IsFault));
         var report = new JsonObject
         {
-            ["store"] = StoreLocation.Describe(store.Address),
+            ["store"] = StoreLocation.Describe(store),
             ["clean"] = faults.Count == 0,
             ["journalRows"] = events,
             ["violations"] = Listed(faults),

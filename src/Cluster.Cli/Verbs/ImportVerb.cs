@@ -23,17 +23,22 @@ internal static class ImportVerb
             if ((given.GetValue(node) ?? imported.Node) is { } name) imported.BeNode(name);
             RefuseWhatNodesWould(imported);
             if (imported.Settings.TryGetValue(Witnesses, out var witness)) imported.Settings[Witnesses] = WitnessAddress.Shown(witness);
+            var folder = imported.FolderFault(imported.Settings.GetValueOrDefault("Cluster:Backup:Folder") ?? "");
+            List<string> warnings = [.. imported.Warnings, .. folder is null ? [] : (string[])[$"A node on this machine would refuse to start: {folder}"]];
             var found = new JsonObject
             {
                 ["settings"] = new JsonObject(imported.Settings.Select(s => KeyValuePair.Create(s.Key, (JsonNode?)s.Value))),
                 ["keys"] = Shown.Table(imported.Keys, key => new() { ["key"] = key.Key, ["value"] = key.Value, ["became"] = key.Became, ["why"] = key.Why }),
+                ["warnings"] = Output.List(warnings),
             };
             Output.Of(given).Show(found, people =>
             {
                 people.Table("keys", found["keys"]);
                 people.Table("settings", Shown.Table(imported.Settings, s => new() { ["key"] = s.Key, ["value"] = s.Value }));
                 if (imported.HasSeveralMachines) people.Line("These are several machines: each also needs Cluster:Store:Postgres, and the same Cluster:Secret.");
+                warnings.ForEach(people.Line);
             });
+            return warnings.Count > 0 ? 1 : 0;
         });
         return verb;
     }

@@ -14,8 +14,9 @@ internal static class NodeVerbs
         View("conferences", "Shows the same for the audio and video of conferences.", Paged()),
         View("events", "Shows what has happened, and from what nodes were declared out.", Limit()),
         View("audit", "Shows what operators did.", Limit()),
-        Act("drain", "Empties a node.", Word("node"), Flag("--within", "Seconds over which the moves are spread.")),
+        DrainVerb.Make(),
         Act("undrain", "Lets it take its share again.", Word("node")),
+        Act("forget", "Removes a retired node from the lists, with its mode and pins.", Word("node")),
         Act("mode", "Makes a node a worker, controller, frontend or backend.", Word("node"), Word("mode")),
         Act("switch", "Moves a controller.", Word("controller", isNeeded: false), To(), Flag("--term", "The term that is to end; else the present one.")),
         Act(

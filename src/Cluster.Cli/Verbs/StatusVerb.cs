@@ -8,24 +8,33 @@ namespace ActorCluster.Cli.Verbs;
 /// <summary>What the store says of the cluster.</summary>
 internal static class StatusVerb
 {
-    public static Command Make() => StoreOption.Reading(new Command("status", "Shows members, who is out and why, controllers and leases."), RunAsync);
+    public static Command Make() => StoreOption.Reading(new Command("status", "Shows members, who is out and why, controllers and leases; exits with 1 if no node is up."), RunAsync);
 
     private static async Task<int> RunAsync(StoreView store, Output output)
     {
         const string Member = "name, place AS inc, CASE state WHEN 'In' THEN 'up' WHEN 'Out' THEN 'down' ELSE 'joining' END AS status, address AS link, url AS clients, roles, zone, why AS \"downReason\", id";
         var members = await store.RowsAsync(Member, "ac_life", "ORDER BY place, name").ConfigureAwait(false);
+        var running = new HashSet<long>();
         foreach (var member in members.Select(m => m!.AsObject()))
         {
             // After the end of all nodes nobody is left to write that down.
             if ((string?)member["status"] != "down" && !await Nodes.LifeSigns.HoldsLockAsync(store.Db, store.Address, (long)member["id"]!).ConfigureAwait(false))
                 (member["status"], member["downReason"]) = ("gone", "its process has ended, or has lost the store");
+            if ((string?)member["status"] == "up") running.Add((long)member["id"]!);
             member.Remove("id");
+        }
+
+        var controllers = await store.RowsAsync("name, node AS holder, token AS term, life", "ac_controller", "ORDER BY name").ConfigureAwait(false);
+        foreach (var controller in controllers.Select(c => c!.AsObject()))
+        {
+            if (!running.Contains((long)controller["life"]!)) controller["holder"] = ""; // The row keeps the name of a node that has ended.
+            controller.Remove("life");
         }
         var status = new JsonObject
         {
             ["store"] = StoreLocation.Describe(store.Address),
             ["members"] = members,
-            ["controllers"] = await store.RowsAsync("name, node AS holder, token AS term", "ac_controller", "ORDER BY name").ConfigureAwait(false),
+            ["controllers"] = controllers,
             ["leases"] = await store.RowsAsync("owner, count(*) AS held", LeaseTable.Name, $"WHERE until > {store.Address.NowMs} GROUP BY owner ORDER BY owner").ConfigureAwait(false),
             ["findings"] = CheckVerb.Listed(await store.FindingsAsync().ConfigureAwait(false)),
         };
@@ -34,6 +43,6 @@ internal static class StatusVerb
             people.Line($"{status["store"]}: {members.Count(m => (string?)m!["status"] == "up")} up");
             foreach (var (title, rows) in status) people.Table(title, rows);
         });
-        return 0;
+        return running.Count > 0 || !store.Tables.Contains("ac_life") ? 0 : 1;
     }
 }

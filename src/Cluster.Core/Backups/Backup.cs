@@ -1,4 +1,5 @@
 using ActorCluster.Hosting;
+using ActorCluster.Nodes;
 using ActorCluster.Persistence;
 
 namespace ActorCluster.Backups;
@@ -17,16 +18,18 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     /// <exception cref="BackupException">Nothing of it is left.</exception>
     public static async Task<Backup> MakeAsync(StoreAddress store, BackupShelf shelf, DateTimeOffset now, CancellationToken cancel)
     {
-        using var source = new WholeStore(store);
+        using var source = await WholeStore.OpenAsync(store).ConfigureAwait(false);
         if (!(await source.TablesAsync().ConfigureAwait(false)).Contains("ac_store"))
             throw new BackupException($"No node of this engine has used {StoreLocation.Describe(store)}. Name the store of the cluster.");
         var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
+        var origin = await StoreOrigin.PlaceOfAsync(source.Db, store).ConfigureAwait(false);
+        var server = store.IsPostgres ? await PostgresTools.ExpectVersionOfAsync(source, "pg_dump", cancel).ConfigureAwait(false) : 0;
         var begun = shelf.Begin(now);
         try
         {
             var copy = Manifest.CopyIn(begun, store.Schema);
             var rows = await (store.IsPostgres ? DumpAsync(source, copy, cancel) : VacuumAsync(source, copy)).ConfigureAwait(false);
-            var backup = new Backup(begun, new Manifest(Manifest.Newest, id, store.Schema, now, Manifest.HashOf(copy), rows));
+            var backup = new Backup(begun, new Manifest(Manifest.Newest, id, store.Schema, now, Manifest.HashOf(copy), rows, origin, server));
             await backup.VerifyAsync(cancel).ConfigureAwait(false);
             backup.Manifest.Write(begun);
             return backup with { Folder = BackupShelf.Finish(begun) };
@@ -49,7 +52,7 @@ internal sealed record Backup(string Folder, Manifest Manifest)
             await PostgresTools.RunAsync("pg_restore", null, ["--file=-", Copy], cancel).ConfigureAwait(false);
             return;
         }
-        using var copy = WholeStore.OfFile(Copy);
+        using var copy = await WholeStore.OfFileAsync(Copy).ConfigureAwait(false);
         if (await copy.TextAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is not "ok" and var damage) throw new BackupException($"{Copy} is damaged: {damage}");
         await copy.ExpectAsync(Manifest.Rows).ConfigureAwait(false);
     }
@@ -57,14 +60,14 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     private static async Task<SortedDictionary<string, long>> VacuumAsync(WholeStore source, string file)
     {
         await source.Db.RunAsync("VACUUM INTO @file", ("file", file)).ConfigureAwait(false);
-        using var copy = WholeStore.OfFile(file);
+        using var copy = await WholeStore.OfFileAsync(file).ConfigureAwait(false);
         return await copy.RowsAsync().ConfigureAwait(false);
     }
 
     /// <summary>The rows are counted in the moment that is dumped.</summary>
     private static async Task<SortedDictionary<string, long>> DumpAsync(WholeStore source, string file, CancellationToken cancel)
     {
-        await source.Db.RunAsync("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0").ConfigureAwait(false);
+        await source.Db.RunAsync("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY").ConfigureAwait(false);
         var moment = await source.TextAsync("SELECT pg_export_snapshot()").ConfigureAwait(false);
         await PostgresTools.RunAsync("pg_dump", source, ["--format=custom", $"--schema={source.Address.Schema}", $"--snapshot={moment}", $"--file={file}"], cancel).ConfigureAwait(false);
         return await source.RowsAsync().ConfigureAwait(false);

@@ -14,10 +14,15 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     private static readonly TimeSpan AfterFailure = TimeSpan.FromMinutes(10);
 
     private readonly BackupShelf _shelf = new(options.Folder);
+    private volatile string? _vanished;
+    private volatile string? _sameDisk;
     private Task<TimeSpan> _turn = Task.FromResult(TimeSpan.Zero);
 
     /// <summary>Why the last try of the present term failed; null if it did not.</summary>
     public string? Failure { get; private set; }
+
+    /// <summary>For the diagnostics. That backups have vanished is told until the node restarts: the next backup hides it.</summary>
+    public IEnumerable<string?> Warnings => [Failure, _vanished, _sameDisk];
 
     public IController NewTerm(ILogger log) => new Term(this, log);
 
@@ -37,20 +42,27 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     {
         try
         {
-            var (now, id) = (time.GetUtcNow(), "");
-            using (var source = new WholeStore(store)) id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
+            var now = time.GetUtcNow();
+            using var source = await WholeStore.OpenAsync(store).ConfigureAwait(false);
+            var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
+            var present = _shelf.Of(id, await StoreOrigin.PlaceOfAsync(source.Db, store).ConfigureAwait(false)).ToList();
+            var folder = new BackupFolder(store, options.Folder);
+            _vanished ??= await folder.VanishedAsync(source.Db, present.Count).ConfigureAwait(false);
             // One of a clock that was far ahead must not put off all others.
-            var wait = _shelf.Of(id).FirstOrDefault(b => b.Manifest.MadeAt <= now + LookEvery) is { } last ? options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery : TimeSpan.Zero;
+            var wait = present.Find(b => b.Manifest.MadeAt <= now + LookEvery) is { } last ? options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery : TimeSpan.Zero;
             if (wait <= TimeSpan.Zero)
             {
                 var made = await Backup.MakeAsync(store, _shelf, now, stop).ConfigureAwait(false);
                 _shelf.Keep(options.Keep, made);
                 Made(log, made.Folder);
+                await folder.NoteAsync(made).ConfigureAwait(false);
             }
+
+            _sameDisk = folder.OnTheDatabasesDisk();
             Failure = null;
             return TimeSpan.FromMilliseconds(Math.Clamp(wait.TotalMilliseconds, 100, LookEvery.TotalMilliseconds));
         }
-        catch (Exception cause) when (cause is BackupException or OperationCanceledException || StoreAwayException.IsCause(cause))
+        catch (Exception cause) when (cause is BackupException or OperationCanceledException or StoreAwayException || StoreAwayException.IsCause(cause))
         {
             if (stop.IsCancellationRequested) return TimeSpan.Zero;
             Failure = $"No backup can be made in Cluster:Backup:Folder; it is tried every {AfterFailure.TotalMinutes} minutes: {cause.Message}";

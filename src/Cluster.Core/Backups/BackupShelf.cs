@@ -9,8 +9,9 @@ internal sealed class BackupShelf(string folder)
     private const string Unfinished = ".unfinished";
     private static readonly TimeSpan GivenUpAfter = TimeSpan.FromDays(1);
 
-    /// <summary>Those of a store, the newest first.</summary>
-    public IEnumerable<Backup> Of(string store) => Folders("").OrderByDescending(f => f.At).Select(f => Read(f.Path)).OfType<Backup>().Where(b => b.Manifest.Store == store);
+    /// <summary>Those of a database, the newest first. Those of its copies, which have the same id, are not among them.</summary>
+    public IEnumerable<Backup> Of(string store, string origin) => Folders("").OrderByDescending(f => f.At).Select(f => Read(f.Path)).OfType<Backup>()
+        .Where(b => b.Manifest.Store == store && (b.Manifest.Origin == origin || b.Manifest.Origin.Length == 0));
 
     /// <summary>A new folder that only its owner reads: it will hold all messages.</summary>
     public string Begin(DateTimeOffset now)
@@ -37,7 +38,7 @@ internal sealed class BackupShelf(string folder)
     /// <summary>Leaves so many of this one's store, itself among them whatever clocks have said.</summary>
     public void Keep(int count, Backup made)
     {
-        foreach (var old in Of(made.Manifest.Store).Where(b => b.Manifest.MadeAt != made.Manifest.MadeAt).Skip(count - 1)) Directory.Delete(old.Folder, recursive: true);
+        foreach (var old in Of(made.Manifest.Store, made.Manifest.Origin).Where(b => b.Manifest.MadeAt != made.Manifest.MadeAt).Skip(count - 1)) Directory.Delete(old.Folder, recursive: true);
     }
 
     private static Backup? Read(string path)

@@ -1,13 +1,28 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Npgsql;
 
 namespace ActorCluster.Backups;
 
 /// <summary>Runs <c>pg_dump</c> and <c>pg_restore</c>, without a shell.</summary>
-internal static class PostgresTools
+internal static partial class PostgresTools
 {
+    /// <summary>Returns the server's major version. A newer <c>pg_dump</c> writes what neither version of <c>pg_restore</c> can load into that server.</summary>
+    /// <exception cref="BackupException">The program has another major version.</exception>
+    public static async Task<int> ExpectVersionOfAsync(WholeStore store, string program, CancellationToken cancel)
+    {
+        var server = ((NpgsqlConnection)store.Db.Connection).PostgreSqlVersion.Major;
+        using var said = new MemoryStream();
+        await RunAsync(new ProcessStartInfo(program, ["--version"]), said, cancel).ConfigureAwait(false);
+        var found = MajorVersion().Match(System.Text.Encoding.UTF8.GetString(said.ToArray())).Groups[1].Value;
+        return found == server.ToString(CultureInfo.InvariantCulture) ? server : throw new BackupException(
+            $"{program} has version {found} and the server {server}, so the backup could not be restored. " +
+            $"Put the programs of version {server} first on the PATH: apt-get install postgresql-client-{server}");
+    }
+
     /// <param name="program">Found on the PATH.</param>
     /// <param name="store">The very server of this connection is meant, where several are named; null for none.</param>
     /// <param name="arguments">Everybody on the machine can read them, so the password goes by the environment.</param>
@@ -15,7 +30,7 @@ internal static class PostgresTools
     /// <exception cref="BackupException">It is not there, or failed.</exception>
     public static async Task RunAsync(string program, WholeStore? store, string[] arguments, CancellationToken cancel)
     {
-        var start = new ProcessStartInfo(program, ["--no-password", .. arguments]) { RedirectStandardError = true, RedirectStandardOutput = true };
+        var start = new ProcessStartInfo(program, ["--no-password", .. arguments]);
         if (store?.Db.Connection is NpgsqlConnection server)
         {
             var text = new NpgsqlConnectionStringBuilder(store.Address.ConnectionString);
@@ -28,12 +43,20 @@ internal static class PostgresTools
             foreach (var (name, value) in values.Where(v => v.Value is { Length: > 0 })) start.Environment[name] = value;
             foreach (var elsewhere in (string[])["PGSERVICE", "PGHOSTADDR"]) start.Environment.Remove(elsewhere);
         }
+        await RunAsync(start, Stream.Null, cancel).ConfigureAwait(false);
+    }
+
+    private static async Task RunAsync(ProcessStartInfo start, Stream output, CancellationToken cancel)
+    {
+        var program = start.FileName;
+        start.RedirectStandardError = true;
+        start.RedirectStandardOutput = true;
         try
         {
             using var process = Process.Start(start)!;
             using var ending = cancel.Register(process.Kill);
             var said = process.StandardError.ReadToEndAsync(cancel);
-            await process.StandardOutput.BaseStream.CopyToAsync(Stream.Null, cancel).ConfigureAwait(false);
+            await process.StandardOutput.BaseStream.CopyToAsync(output, cancel).ConfigureAwait(false);
             await process.WaitForExitAsync(cancel).ConfigureAwait(false);
             if (process.ExitCode != 0) throw new BackupException($"{program} ended with {process.ExitCode}: {(await said.ConfigureAwait(false)).ReplaceLineEndings(" ").Trim()}");
         }
@@ -42,4 +65,7 @@ internal static class PostgresTools
             throw new BackupException($"{program} is not on the PATH. Install PostgreSQL's client programs, in the server's version: apt-get install postgresql-client");
         }
     }
+
+    [GeneratedRegex(@"\) (\d+)")]
+    private static partial Regex MajorVersion();
 }

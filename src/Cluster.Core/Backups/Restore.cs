@@ -36,7 +36,7 @@ internal static class Restore
             var own = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
             if (!OperatingSystem.IsWindows()) own.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
             using (Stream from = File.OpenRead(backup.Copy), to = File.Open(begun, own)) await from.CopyToAsync(to, cancel).ConfigureAwait(false);
-            using (var target = WholeStore.OfFile(begun, writes: true)) await EndLivesAsync(target).ConfigureAwait(false);
+            using (var target = await WholeStore.OfFileAsync(begun, writes: true).ConfigureAwait(false)) await EndLivesAsync(target).ConfigureAwait(false);
             BackupShelf.Flush(begun);
             File.Move(begun, file);
         }
@@ -48,12 +48,16 @@ internal static class Restore
 
     private static async Task<IReadOnlyList<string>> IntoPostgresAsync(Backup backup, StoreAddress store, CancellationToken cancel)
     {
-        using var target = new WholeStore(store);
+        using var target = await WholeStore.OpenAsync(store).ConfigureAwait(false);
         await RefuseTakenAsync(target).ConfigureAwait(false);
+        if (((Npgsql.NpgsqlConnection)target.Db.Connection).PostgreSqlVersion.Major is var server && server < backup.Manifest.PostgresVersion)
+            throw new BackupException($"The backup is of PostgreSQL {backup.Manifest.PostgresVersion}, and this server is {server}. Restore it into that version or a newer one.");
+        if (backup.IsPostgres) await PostgresTools.ExpectVersionOfAsync(target, "pg_restore", cancel).ConfigureAwait(false);
+        else await PostgresFitness.ExpectUnicodeAsync(target.Db, store).ConfigureAwait(false);
         await backup.VerifyAsync(cancel).ConfigureAwait(false);
-        await target.Db.RunAsync($"SET statement_timeout = 0; SELECT pg_advisory_lock({StorePreparation.TablesLock})").ConfigureAwait(false); // A node that starts meanwhile waits.
+        await target.Db.RunAsync($"SELECT pg_advisory_lock({StorePreparation.TablesLock})").ConfigureAwait(false); // A node that starts meanwhile waits.
         await RefuseTakenAsync(target).ConfigureAwait(false);
-        await StorePreparation.MakeSchemaAsync(target.Db, store).ConfigureAwait(false);
+        await Migrations.MakeSchemaAsync(target.Db, store).ConfigureAwait(false);
         if (backup.IsPostgres)
         {
             // pg_restore commits by itself: no node may take the store for whole before the rest is done.
@@ -85,7 +89,9 @@ internal static class Restore
         // Tokens that were given since the backup are known outside, also those after an earlier restore. None runs ahead of the clock.
         var token = $"{(store.IsPostgres ? "greatest" : "max")}(token + {TokensAheadMin}, {store.NowMs})";
         await target.Db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '', life = 0, wanted = '', token = {token}").ConfigureAwait(false);
-        if ((await target.TablesAsync().ConfigureAwait(false)).Contains(LeaseTable.Name))
+        var tables = await target.TablesAsync().ConfigureAwait(false);
+        if (tables.Contains(StoreOrigin.Table)) await target.Db.RunAsync($"DELETE FROM {store.Table(StoreOrigin.Table)}").ConfigureAwait(false); // This copy is intended.
+        if (tables.Contains(LeaseTable.Name))
             await target.Db.RunAsync($"UPDATE {store.Table(LeaseTable.Name)} SET life = 0, until = 0, token = {token}").ConfigureAwait(false);
     }
 

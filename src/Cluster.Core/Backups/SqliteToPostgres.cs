@@ -14,9 +14,11 @@ internal static class SqliteToPostgres
     /// <summary>Into an empty schema, inside the caller's transaction. Returns the tables that are none of ours, and were left out.</summary>
     public static async Task<IReadOnlyList<string>> CopyAsync(string file, WholeStore target)
     {
-        using var source = WholeStore.OfFile(file);
+        using var source = await WholeStore.OfFileAsync(file).ConfigureAwait(false);
         var tables = await source.TablesAsync().ConfigureAwait(false);
-        foreach (var statement in StorePreparation.Statements(target.Address).Concat(LeaseTable.Statements(target.Address))) await target.Db.RunAsync(statement).ConfigureAwait(false);
+        await Migrations.ApplyAsync(target.Db, target.Address, [.. StorePreparation.All, LeaseTable.Schema]).ConfigureAwait(false);
+        // Only the source's records count: the first node runs the other migrations over the copied rows.
+        await target.Db.RunAsync($"DELETE FROM {target.Address.Table(Migrations.Table)}").ConfigureAwait(false);
         foreach (var table in tables.Where(t => t.StartsWith(OfSample, StringComparison.Ordinal)))
             await target.Db.RunAsync(await source.TextAsync("SELECT sql FROM sqlite_master WHERE name = @table", ("table", table)).ConfigureAwait(false)).ConfigureAwait(false);
         var leftOut = tables.Except(await target.TablesAsync().ConfigureAwait(false)).Order(StringComparer.Ordinal).ToList();

@@ -1,29 +1,27 @@
-using System.Data.Common;
 using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;
 using Microsoft.Data.Sqlite;
-using Npgsql;
 
 namespace ActorCluster.Backups;
 
 /// <summary>A connection for work on all tables, which takes as long as it takes. Makes no file.</summary>
 internal sealed class WholeStore : IDisposable
 {
-    public WholeStore(StoreAddress store, bool writes = false)
+    private WholeStore(StoreAddress store, StoreSession db)
     {
-        DbConnection connection = store.IsPostgres
-            ? new NpgsqlConnection($"{store.ConnectionString};Pooling=false;Command Timeout=0")
-            : new SqliteConnection($"{store.ConnectionString};Pooling=false;Mode={(writes ? SqliteOpenMode.ReadWrite : SqliteOpenMode.ReadOnly)}");
-        connection.Open();
-        (Address, Db) = (store, new StoreSession(connection, null));
+        Address = store;
+        Db = db;
     }
 
     public StoreAddress Address { get; }
 
     public StoreSession Db { get; }
 
-    public static WholeStore OfFile(string file, bool writes = false) => new(StoreLocation.Of(new StoreOptions { Sqlite = file }), writes);
+    public static async Task<WholeStore> OpenAsync(StoreAddress store, bool writes = false) =>
+        new(store, await store.OpenAsync(SessionKind.Bulk, writes ? SqliteOpenMode.ReadWrite : SqliteOpenMode.ReadOnly).ConfigureAwait(false));
+
+    public static Task<WholeStore> OfFileAsync(string file, bool writes = false) => OpenAsync(StoreLocation.OfFile(file), writes);
 
     public static string Quoted(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 

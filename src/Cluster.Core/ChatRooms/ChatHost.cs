@@ -101,11 +101,12 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         return await ReadAsync(async () =>
         {
             var found = new List<(string Room, RoomItem Item)>();
-            foreach (var own in rooms.Where(r => r.Since > 0 && RoomKey.KindOf(r.Room) != RoomKind.Conference).Take(RoomSearch.RoomsMax))
+            foreach (var (room, access) in rooms.Select(own => (own.Room, Access: RoomAccess.Of(own))).Where(r => r.Access.IsMember).Take(RoomSearch.RoomsMax))
             {
-                var from = RoomKey.KindOf(own.Room) == RoomKind.Private ? own.Since : 1;
-                found.AddRange((await _journal.Search.InAsync(own.Room, text, own.Head + 1, from, limit, RoomSearch.OfEachMax).ConfigureAwait(false)).Found.Select(item => (own.Room, item)));
+                var some = await _journal.Search.InAsync(room, text, access.Head + 1, access.From, limit, RoomSearch.OfEachMax).ConfigureAwait(false);
+                found.AddRange(some.Found.Select(item => (room, item)));
             }
+
             return found.OrderByDescending(f => f.Item.AtUnixMs).Take(limit).ToList();
         }).ConfigureAwait(false);
     }
@@ -118,6 +119,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         }
         catch (Exception e) when (IsOfTheStore(e))
         {
+            ThrowIfPermanent(e);
             return null;
         }
     }
@@ -134,6 +136,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         }
         catch (Exception e) when (IsOfTheStore(e))
         {
+            ThrowIfPermanent(e);
             return false;
         }
     }
@@ -141,6 +144,17 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     public void Type(string room, string user) => Tell(new RoomTyping(room, user));
 
     public event Action<string>? RoomsChanged;
+
+    public event Action? WentBack;
+
+    public long OldestUnixMs => new DateTimeOffset(_journal.OldestTicks(), TimeSpan.Zero).ToUnixTimeMilliseconds();
+
+    /// <summary>Rooms first, so that whoever reads again finds none that remembers too much.</summary>
+    public void StoreWentBack()
+    {
+        _journal.WentBack();
+        WentBack?.Invoke();
+    }
 
     /// <summary>Lets the nodes know at which a user is connected that his list of rooms has changed.</summary>
     public void Notice(string user)
@@ -191,6 +205,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         if (_calls.Find(answer.Number) is not { } call) return;
         var isFirst = call.Trouble is null;
         call.Trouble = failure;
+        if (failure.Kind == HostFailure.StoreUnavailable) _journal.Health.Suspect(); // Another node's disk is this node's too.
         switch (failure.Kind)
         {
             // Its next owner is there already, or what it comes behind was on its way.
@@ -246,8 +261,15 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         }
         catch (Exception e) when (IsOfTheStore(e))
         {
+            ThrowIfPermanent(e);
             return null;
         }
+    }
+
+    /// <exception cref="HostException">Asking again would not help.</exception>
+    private static void ThrowIfPermanent(Exception cause)
+    {
+        if (HostException.OfStore(cause) is { IsRetryable: false } final) throw final;
     }
 
     private static bool IsOfTheStore(Exception cause) => cause is DbException or TimeoutException or IOException;

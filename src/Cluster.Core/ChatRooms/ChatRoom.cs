@@ -35,7 +35,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     public long JoinedSeq(string user) => _members.GetValueOrDefault(user)?.Since ?? 0;
 
-    public long ReadsFrom(string user) => _kind == RoomKind.Private ? JoinedSeq(user) : 1;
+    public long ReadsFrom(string user) => RoomAccess.FirstOf(_kind, JoinedSeq(user));
 
     bool IRoomRules.IsClosed => _isClosed;
 

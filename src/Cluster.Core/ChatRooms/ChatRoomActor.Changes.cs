@@ -37,7 +37,7 @@ internal partial class ChatRoomActor
         if (!_changes.TryDequeue(out var next)) return; // They have been refused.
         if (found.Cause is { } cause)
         {
-            Answer(next.Asker, new RoomAnswer(next.Call.Number, null, null, new RoomFailure(HostFailure.StoreUnavailable, $"The store does not answer: {cause.Message}")));
+            Answer(next.Asker, new RoomAnswer(next.Call.Number, null, null, FailureOf(cause)));
         }
         else
         {

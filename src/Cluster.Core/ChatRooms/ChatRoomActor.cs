@@ -17,6 +17,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     public const int SnapshotWorthwhile = 250;
 
     private const int NewsCharactersMax = 32_000; // With one message more, far below a frame between nodes.
+    private const int UnreadableMax = 10_000;
     private const int OwedMax = 16_384;
     private static readonly TimeSpan ListenerPatience = TimeSpan.FromSeconds(15);
 
@@ -65,10 +66,14 @@ internal partial class ChatRoomActor : UntypedPersistentActor
         _called = RoomKey.Describe(room, asBeginning: true);
         (_room, _journal, _retention, _time, _committed, _since) = (room, journal, retention, time, Committed, journal.Losses);
         (PersistenceId, JournalPluginId, SnapshotPluginId) = (RoomJournal.IdOf(room), JournalSetup.Journal, JournalSetup.Snapshots);
+        if (journal.Unreadable.TryRemove(room, out var why)) _leaving = new RoomFailure(HostFailure.Faulted, why);
     }
 
     /// <inheritdoc />
     public override string PersistenceId { get; }
+
+    /// <summary>A room that is known to be unreadable only says so.</summary>
+    public override Recovery Recovery => _leaving is null ? base.Recovery : Recovery.None;
 
     private bool IsWriting => _memory.Head > LastSequenceNr;
 
@@ -106,11 +111,16 @@ internal partial class ChatRoomActor : UntypedPersistentActor
         }
     }
 
-    protected override void OnRecoveryFailure(Exception reason, object? message = null) =>
+    protected override void OnRecoveryFailure(Exception reason, object? message = null)
+    {
+        _journal.Health.Saw(reason);
+        if (StoreErrors.Permanent(reason) is { } why && _journal.Unreadable.Count < UnreadableMax) _journal.Unreadable[_room] = why;
         Log.Debug("{0} waits for the store: {1}", _called, reason.Message); // The node says that the store is away, once for all rooms.
+    }
 
     protected override void OnCommand(object message)
     {
+        if (message is IRoomMessage && _leaving is null && IsOutdated) BeginAnew();
         switch (message)
         {
             case RoomCall { Command: RoomCommand.Change or RoomCommand.Say { Files.Count: > 0 } } change when _leaving is null:
@@ -162,8 +172,24 @@ internal partial class ChatRoomActor : UntypedPersistentActor
         }
     }
 
-    protected override void OnPersistFailure(Exception cause, object @event, long sequenceNr) =>
-        Leave(cause is JournalConflictException ? Moved : new RoomFailure(HostFailure.StoreUnavailable, $"The store does not answer: {cause.Message}"));
+    protected override void OnPersistFailure(Exception cause, object @event, long sequenceNr)
+    {
+        if (!StoreErrors.IsUnfitText(cause))
+        {
+            Leave(cause is JournalConflictException ? Moved : FailureOf(cause));
+            return;
+        }
+
+        // Messages are kept as bytes, so it was a name or a title. Those who shared its commit are only asked to come again.
+        foreach (var owed in _owed.Where(o => o.WritesText)) Answer(owed.Asker, new RoomAnswer(owed.Answer.Number, null, null, FailureOf(cause)));
+        Leave(Moved);
+    }
+
+    private static RoomFailure FailureOf(Exception ofStore)
+    {
+        var failure = HostException.OfStore(ofStore);
+        return new RoomFailure(failure.Kind, failure.Message);
+    }
 
     protected override void OnPersistRejected(Exception cause, object @event, long sequenceNr)
     {
@@ -207,7 +233,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
         var owed = new Owed(_memory.Head, asker, new RoomAnswer(call.Number, turn.Reply, null, turn.Failure));
         if (turn.Stored is { } stored)
         {
-            _owed.Enqueue(owed);
+            _owed.Enqueue(owed with { WritesText = stored.Changes.Count > 0 || stored.Event is RoomEvent.Managed });
             Write(stored, now, message);
         }
         else if (turn.IsSure) Owe(owed);
@@ -281,7 +307,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
         if (_leaving is not null) return; // All have been told.
         if (read.Cause is not null)
         {
-            var away = new RoomFailure(HostFailure.StoreUnavailable, $"The store does not answer: {read.Cause.Message}");
+            var away = FailureOf(read.Cause);
             foreach (var owed in _comparing) Answer(owed.Asker, owed.Answer with { Reply = null, Standing = null, Failure = away });
         }
         else if (read.Seq < read.Snapshot)
@@ -331,8 +357,16 @@ internal partial class ChatRoomActor : UntypedPersistentActor
         RefuseChanges(_leaving!);
         SendAll();
         // The next owner is to have little to read.
-        if (_isSettling && _memory.Head - _snapshotSeq >= SnapshotWorthwhile) SaveSnapshot(_memory.Save(_time.GetUtcNow().ToUnixTimeMilliseconds()));
+        if (_isSettling && _memory.Head - _snapshotSeq >= SnapshotWorthwhile) SaveLast();
         Context.Stop(Self);
+    }
+
+    /// <summary>Past the snapshot store, whose answer would be a dead letter. If the write fails, the next owner replays more.</summary>
+    private void SaveLast()
+    {
+        var now = _time.GetUtcNow();
+        var statements = _journal.Snapshots.Replace(PersistenceId, _memory.Head, now.UtcDateTime, ChatRoomWire.Stored(_memory.Save(now.ToUnixTimeMilliseconds())));
+        _ = JournalStore.Of(Context.System).WriteAsync(new StatementWork(statements, CancellationToken.None));
     }
 
     private void Answer(IActorRef asker, RoomAnswer answer)
@@ -378,7 +412,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     private static InvalidDataException Unknown(object message) => new($"{(message as UnknownWire)?.Manifest ?? message.GetType().Name} is of a newer release; update this node.");
 
     /// <summary>An answer that waits for event <paramref name="Seq"/> to be written.</summary>
-    private readonly record struct Owed(long Seq, IActorRef Asker, RoomAnswer Answer);
+    private readonly record struct Owed(long Seq, IActorRef Asker, RoomAnswer Answer, bool WritesText = false);
 
     /// <summary>The journal's newest event, and this room's when the question was put.</summary>
     private sealed record Highest(long Committed, long Snapshot, long Seq, Exception? Cause) : INoSerializationVerificationNeeded, IDeadLetterSuppression;

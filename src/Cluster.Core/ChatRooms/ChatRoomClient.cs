@@ -34,7 +34,7 @@ internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable
         : throw new ArgumentException($"'{emoji}' is no emoji of 1 to {ChatNames.EmojiMax} UTF-16 code units.", nameof(emoji));
 
     public async Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default) =>
-        [.. (await host.RoomsOfAsync(ChatNames.User(user)).WaitAsync(cancel).ConfigureAwait(false) ?? throw StoreAway()).Where(r => RoomKey.KindOf(r.Room) != RoomKind.Conference)];
+        [.. (await RoomCalls.Told(host.RoomsOfAsync(ChatNames.User(user)), isQuestion: true, cancel).ConfigureAwait(false) ?? throw StoreAway()).Where(r => RoomKey.KindOf(r.Room) != RoomKind.Conference)];
 
     public async Task<IReadOnlyList<FoundMessage>> SearchAsync(string user, string text, int limit = 20, CancellationToken cancel = default)
     {
@@ -42,7 +42,7 @@ internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable
         ArgumentOutOfRangeException.ThrowIfGreaterThan(text.Length, RoomSearch.TextCharactersMax, nameof(text));
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 100);
-        return [.. (await host.SearchAsync(ChatNames.User(user), text, limit).WaitAsync(cancel).ConfigureAwait(false) ?? throw StoreAway()).Select(f => new FoundMessage(f.Room, RoomEntry.From(f.Item)))];
+        return [.. (await RoomCalls.Told(host.SearchAsync(ChatNames.User(user), text, limit), isQuestion: true, cancel).ConfigureAwait(false) ?? throw StoreAway()).Select(f => new FoundMessage(f.Room, RoomEntry.From(f.Item)))];
     }
 
     public async Task<IReadOnlyList<string>> MembersAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default)
@@ -50,12 +50,12 @@ internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable
         ArgumentNullException.ThrowIfNull(behind);
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 1_000);
-        return [.. (await host.MembersAsync(KeyOf(room), behind, limit).WaitAsync(cancel).ConfigureAwait(false) ?? throw StoreAway()).Select(m => m.User)];
+        return [.. (await RoomCalls.Told(host.MembersAsync(KeyOf(room), behind, limit), isQuestion: true, cancel).ConfigureAwait(false) ?? throw StoreAway()).Select(m => m.User)];
     }
 
     public async Task ReadUpToAsync(string room, string user, long seq, CancellationToken cancel = default)
     {
-        if (!await host.ReadUpToAsync(KeyOf(room), ChatNames.User(user), seq).WaitAsync(cancel).ConfigureAwait(false)) throw StoreAway();
+        if (!await RoomCalls.Told(host.ReadUpToAsync(KeyOf(room), ChatNames.User(user), seq), isQuestion: true, cancel).ConfigureAwait(false)) throw StoreAway();
     }
 
     public async Task<IReadOnlyList<RoomEntry>> HistoryAsync(string room, long after = 0, int limit = 100, CancellationToken cancel = default) =>

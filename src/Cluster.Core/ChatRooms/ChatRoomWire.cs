@@ -15,12 +15,13 @@ internal static class ChatRoomWire
     public const string Edited = "room.edited.v1";
     public const string Deleted = "room.deleted.v1";
     public const string Reacted = "room.reacted.v1";
+    public const string Snapshot = "room.snapshot.v1";
 
     /// <summary>For <see cref="WireSerializer"/>.</summary>
     public static IReadOnlyList<WireType> Types { get; } =
     [
         new(typeof(StoredEvent), [Created, Joined, Left, Message, Managed, Edited, Deleted, Reacted, ConferenceWire.Scheduled, ConferenceWire.Waits, ConferenceWire.Did, ConferenceWire.Placed], e => ManifestOf(((StoredEvent)e).Event), e => ToWire((StoredEvent)e).ToByteArray(), ReadEvent),
-        WireType.Of<RoomSnapshot, Wire.RoomSnapshot>("room.snapshot.v1", Wire.RoomSnapshot.Parser, ToWire, From),
+        WireType.Of<RoomSnapshot, Wire.RoomSnapshot>(Snapshot, Wire.RoomSnapshot.Parser, ToWire, From),
         WireType.Of<RoomCall, Wire.RoomCall>("room.call.v1", Wire.RoomCall.Parser, ToWire, From),
         WireType.Of<RoomCallBundle, Wire.RoomCallBundle>(
             "room.calls.v1", Wire.RoomCallBundle.Parser, b => new Wire.RoomCallBundle { Calls = { b.Calls.Select(ToWire) } }, b => new RoomCallBundle([.. b.Calls.Select(From)])),
@@ -35,6 +36,18 @@ internal static class ChatRoomWire
     /// <summary>Reads a row of the journal.</summary>
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
     public static StoredEvent ReadEvent(string manifest, byte[] bytes) => From(manifest, Wire.RoomEvent.Parser.ParseFrom(bytes));
+
+    /// <exception cref="InvalidDataException">A later release wrote it.</exception>
+    public static RoomSnapshot ReadSnapshot(string manifest, byte[] bytes) => manifest == Snapshot
+        ? From(Wire.RoomSnapshot.Parser.ParseFrom(bytes))
+        : throw new InvalidDataException($"A room knows no snapshot '{manifest}'; update this node.");
+
+    /// <summary>An event or a snapshot as its row keeps it.</summary>
+    public static (int Serializer, string Manifest, byte[] Bytes) Stored(IWire value)
+    {
+        var type = Types.Single(known => known.Type == value.GetType());
+        return (WireSerializer.Number, type.ManifestOf(value), type.Write(value));
+    }
 
     private static string ManifestOf(RoomEvent happened) => happened switch
     {
@@ -250,21 +263,22 @@ internal static class ChatRoomWire
     private static Wire.RoomAnswers.Types.Item ToWire(RoomAnswer answer) => answer switch
     {
         { Reply: { } reply } => ToWire(answer.Number, reply),
-        { Standing: { } standing } => new() { Number = answer.Number, IsStanding = true, Seq = standing.JoinedSeq, Head = standing.Head, Members = standing.Members, ReadsFrom = standing.ReadsFrom == 1 ? 0 : standing.ReadsFrom, Closed = standing.IsClosed, Conference = standing.Conference is { } conference ? ConferenceWire.ToWire(conference) : null },
+        { Standing: { } standing } => new() { Number = answer.Number, IsStanding = true, Seq = standing.JoinedSeq, Head = standing.Head, Members = standing.Members, ReadsFrom = standing.ReadsFrom == 1 ? 0 : standing.ReadsFrom, Closed = standing.IsClosed, HeadAt = standing.HeadAt, Conference = standing.Conference is { } conference ? ConferenceWire.ToWire(conference) : null },
         _ => new() { Number = answer.Number, Failure = (int)answer.Failure!.Kind + 1, Text = answer.Failure.Text },
     };
 
     private static Wire.RoomAnswers.Types.Item ToWire(long number, RoomReply reply)
     {
         var wire = new Wire.RoomAnswers.Types.Item { Number = number, Refusal = (int)reply.Refusal, Seq = reply.Seq, Members = reply.Members, Head = reply.Head == reply.Seq ? 0 : reply.Head };
+        wire.ReadsFrom = reply.ReadsFrom;
         if (reply.Since != reply.Seq) wire.Since = reply.Since;
         return wire;
     }
 
     private static RoomAnswer From(Wire.RoomAnswers.Types.Item wire) =>
         wire.Failure > 0 ? new RoomAnswer(wire.Number, null, null, new RoomFailure((HostFailure)(wire.Failure - 1), wire.Text))
-        : wire.IsStanding ? new RoomAnswer(wire.Number, null, new RoomStanding(wire.Seq, wire.Head, wire.Members, wire.Conference is { } conference ? ConferenceWire.From(conference) : null) { ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom, IsClosed = wire.Closed })
-        : new RoomAnswer(wire.Number, new RoomReply((RoomRefusal)wire.Refusal, wire.Seq, wire.Members) { Head = wire.Head == 0 ? wire.Seq : wire.Head, Since = wire.HasSince ? wire.Since : wire.Seq });
+        : wire.IsStanding ? new RoomAnswer(wire.Number, null, new RoomStanding(wire.Seq, wire.Head, wire.Members, wire.Conference is { } conference ? ConferenceWire.From(conference) : null) { ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom, IsClosed = wire.Closed, HeadAt = wire.HeadAt })
+        : new RoomAnswer(wire.Number, new RoomReply((RoomRefusal)wire.Refusal, wire.Seq, wire.Members) { Head = wire.Head == 0 ? wire.Seq : wire.Head, Since = wire.HasSince ? wire.Since : wire.Seq, ReadsFrom = wire.ReadsFrom });
 
     private static Wire.RoomNews ToWire(RoomNews news)
     {

@@ -5,7 +5,7 @@ namespace ActorCluster.ChatRooms;
 
 /// <summary>Files of rooms in the store. Thread-safe.</summary>
 /// <remarks>It writes beside the journal, not through it: who speaks does not wait for another one's pieces. Only what changes with a message is written with it.</remarks>
-internal sealed class FileStore(StoreAddress store) : IRoomFiles, IAsyncDisposable
+internal sealed class FileStore(StoreAddress store, Func<long>? oldest = null) : IRoomFiles, IDisposable
 {
     private const string Files = "ac_file";
     private const string Pieces = "ac_file_part";
@@ -16,9 +16,9 @@ internal sealed class FileStore(StoreAddress store) : IRoomFiles, IAsyncDisposab
     /// <summary>So long a file may wait for its message.</summary>
     public static readonly TimeSpan Waiting = TimeSpan.FromDays(1);
 
-    private const int OverdueMax = 1_000;
+    public const int OverdueMax = 1_000;
     private const int PiecesAtOnce = 10;
-    private const int ReadersMax = 8;
+    private const int ReadersMax = PostgresConnections.PoolSize / 2;
     private const int SpeakingMax = 2;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan FirstTidying = TimeSpan.FromMinutes(5);
@@ -28,7 +28,7 @@ internal sealed class FileStore(StoreAddress store) : IRoomFiles, IAsyncDisposab
     private readonly StoreReader _reader = new(store, ReadersMax);
     private readonly StoreReader _speaking = new(store, SpeakingMax); // Who speaks does not wait for those who look at pictures.
     private readonly SemaphoreSlim _dropping = new(1);
-    private readonly Lazy<IStoreWriter> _writer = new(() => store.IsPostgres ? new PostgresWriter(store) : new SqliteWriter(store));
+    private readonly Lazy<IStoreWriter> _writer = new(() => store.IsPostgres ? new PostgresWriter(store, lanes: 1) : new SqliteWriter(store));
     private readonly string _files = store.Table(Files);
     private readonly string _pieces = store.Table(Pieces);
     private readonly string _journal = store.Table(JournalSchema.Journal);
@@ -81,8 +81,12 @@ internal sealed class FileStore(StoreAddress store) : IRoomFiles, IAsyncDisposab
 
     public async Task<(RoomFile File, long Message)?> FindAsync(string room, string id) =>
         await ReadAsync(
-            $"SELECT id, name, type, bytes, message FROM {_files} WHERE id = @id AND room = @room AND message > 0", row => (FileOf(row), row.GetInt64(4)),
-            ("id", id), ("room", RoomJournal.IdOf(room))).ConfigureAwait(false) is [var found] ? found : null;
+            $"""
+            SELECT id, name, type, bytes, f.message FROM {_files} f WHERE id = @id AND room = @room AND f.message > 0
+            AND EXISTS (SELECT 1 FROM {_journal} j WHERE j.persistence_id = f.room AND j.sequence_number = f.message AND {_kept} AND j.created >= @oldest)
+            """,
+            row => (FileOf(row), row.GetInt64(4)),
+            ("oldest", oldest?.Invoke() ?? 0), ("id", id), ("room", RoomJournal.IdOf(room))).ConfigureAwait(false) is [var found] ? found : null;
 
     public async Task<byte[]?> ReadAsync(string id, int piece) =>
         await ReadAsync($"SELECT data FROM {_pieces} WHERE file = @id AND part = @part", row => row.GetFieldValue<byte[]>(0), ("id", id), ("part", piece)).ConfigureAwait(false) is [var bytes] ? bytes : null;
@@ -129,12 +133,10 @@ internal sealed class FileStore(StoreAddress store) : IRoomFiles, IAsyncDisposab
     /// <summary>Does so by itself from now on, until it is disposed. Several nodes may.</summary>
     public void KeepTidy() => _clock = new Timer(_ => _ = QuietlyAsync(TidyAsync), null, FirstTidying, TidyEvery);
 
-    public async ValueTask DisposeAsync()
+    public void Dispose()
     {
         _clock?.Dispose();
         if (_writer.IsValueCreated) _writer.Value.Dispose();
-        await _speaking.DisposeAsync().ConfigureAwait(false);
-        await _reader.DisposeAsync().ConfigureAwait(false);
     }
 
     private static async Task QuietlyAsync(Func<Task> tidy)
@@ -176,7 +178,7 @@ internal sealed class FileStore(StoreAddress store) : IRoomFiles, IAsyncDisposab
         }
         catch (Exception e) when (e is DbException or IOException or TimeoutException or OperationCanceledException or ObjectDisposedException)
         {
-            throw new HostException(HostFailure.StoreUnavailable, $"The store does not answer: {e.Message}");
+            throw HostException.OfStore(e);
         }
     }
 }

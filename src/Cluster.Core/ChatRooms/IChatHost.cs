@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using ActorCluster.Conferences;
+using ActorCluster.Persistence;
 using ActorCluster.Presence;
 
 namespace ActorCluster.ChatRooms;
@@ -64,6 +65,12 @@ internal interface IChatHost
     /// <summary>Called with a user who is connected here and whose list of rooms has changed by what somebody else did. It may get lost.</summary>
     event Action<string>? RoomsChanged;
 
+    /// <summary>The store may have lost commits: nothing that was read from it, or sent to clients, can be relied on.</summary>
+    event Action? WentBack;
+
+    /// <summary>The time of the oldest event that may be read, in milliseconds since 1970.</summary>
+    long OldestUnixMs => 0;
+
     /// <summary>A connection of the user began on this node.</summary>
     void Connected(string user);
 
@@ -112,6 +119,9 @@ internal sealed record RoomStanding(long JoinedSeq, long Head, int Members, Conf
     /// <summary>Sequence of the first event that he may read.</summary>
     public long ReadsFrom { get; init; } = 1;
 
+    /// <summary>The time of the newest event, in milliseconds since 1970; 0 where the room does not have it in memory.</summary>
+    public long HeadAt { get; init; }
+
     /// <summary>Nobody speaks there.</summary>
     public bool IsClosed { get; init; }
 }
@@ -143,6 +153,9 @@ internal interface IChatFront
 {
     /// <summary>Sends every client elsewhere; takes no new ones.</summary>
     Task StopAsync(string reason);
+
+    /// <summary>Closes a user's connections, or those of one session, and returns how many there were.</summary>
+    int Disconnect(string user, string? session);
 }
 
 /// <summary>Why there was no answer.</summary>
@@ -180,6 +193,11 @@ internal enum HostFailure
 internal sealed class HostException(HostFailure kind, string message) : Exception(message)
 {
     public HostFailure Kind { get; } = kind;
+
+    /// <summary>For an error of the database: final where a retry cannot help.</summary>
+    public static HostException OfStore(Exception cause) => StoreErrors.Permanent(cause) is { } why
+        ? new HostException(HostFailure.Faulted, why)
+        : new HostException(HostFailure.StoreUnavailable, $"The store does not answer: {cause.Message}");
 
     /// <summary>The same command may be sent again.</summary>
     public bool IsRetryable => Kind is HostFailure.Busy or HostFailure.Unavailable or HostFailure.StoreUnavailable or HostFailure.Timeout or HostFailure.OutOfOrder;

@@ -10,18 +10,22 @@ internal sealed class OwnRooms
     public const int RoomsMax = 1_000;
 
     private readonly StoreReader _reader;
+    private readonly Func<long> _oldest;
     private readonly string _rooms;
     private readonly string _members;
 
-    public OwnRooms(StoreAddress store, StoreReader reader)
+    public OwnRooms(StoreAddress store, StoreReader reader, Func<long> oldest)
     {
+        _oldest = oldest;
         _reader = reader;
         var (members, journal) = (store.Table(RoomSchema.Members), store.Table(JournalSchema.Journal));
         _rooms = $"""
             SELECT m.room, m.since, m.role, m.read_to, t.title, h.sequence_number, h.manifest, h.message, r.sequence_number, r.manifest, r.message
             FROM {members} m LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = m.room
             LEFT JOIN {journal} h ON h.persistence_id = m.room AND h.sequence_number = (SELECT max(sequence_number) FROM {journal} WHERE persistence_id = m.room)
-            LEFT JOIN {journal} r ON r.persistence_id = m.room AND r.sequence_number = (SELECT min(sequence_number) FROM {journal} WHERE persistence_id = m.room AND sequence_number >= m.read_to)
+            LEFT JOIN {journal} r ON r.persistence_id = m.room AND r.sequence_number = (
+                SELECT sequence_number FROM {journal} WHERE persistence_id = m.room AND sequence_number >= m.read_to AND created >= @oldest
+                ORDER BY sequence_number LIMIT 1)
             WHERE m.user_name = @user ORDER BY h.created DESC LIMIT {RoomsMax}
             """;
         _members = $"SELECT user_name, since, role FROM {members} WHERE room = @room AND since > 0 AND user_name > @behind ORDER BY user_name LIMIT @limit";
@@ -29,7 +33,7 @@ internal sealed class OwnRooms
 
     /// <summary>A person's rooms and conferences, and those that he is invited to.</summary>
     /// <exception cref="DbException">The store does not answer.</exception>
-    public Task<List<OwnRoom>> OfAsync(string user) => _reader.ReadAsync(new StoreStatement(_rooms, ("user", user)), Room);
+    public Task<List<OwnRoom>> OfAsync(string user) => _reader.ReadAsync(new StoreStatement(_rooms, ("user", user), ("oldest", _oldest())), Room);
 
     /// <summary>Members of a room behind a name, by name.</summary>
     /// <exception cref="DbException">The store does not answer.</exception>

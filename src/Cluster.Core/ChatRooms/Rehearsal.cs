@@ -30,9 +30,10 @@ internal static class Rehearsal
             using var over = new CancellationTokenSource(Patience);
             var store = JournalStore.Of(system);
             // In this order: the last snapshot may be under way, and is saved with its event or not at all.
+            (string Table, string Key)[] tables = [(JournalSchema.Journal, "persistence_id"), (JournalSchema.Snapshots, "persistence_id"), (RoomSchema.Members, "room")];
             await store.WriteAsync(new StatementWork(
-                $"DELETE FROM {store.Address.Table(JournalSchema.Journal)} WHERE persistence_id = @id; DELETE FROM {store.Address.Table(JournalSchema.Snapshots)} WHERE persistence_id = @id; DELETE FROM {store.Address.Table(RoomSchema.Members)} WHERE room = @id",
-                [("id", RoomJournal.IdOf(room))], over.Token)).ConfigureAwait(false);
+                [.. tables.Select(t => new StoreStatement($"DELETE FROM {store.Address.Table(t.Table)} WHERE {t.Key} = @id", ("id", RoomJournal.IdOf(room))))],
+                over.Token)).ConfigureAwait(false);
         }
         catch (Exception)
         {

@@ -7,6 +7,8 @@ namespace ActorCluster.ChatRooms;
 /// <summary>How programs call rooms and follow them, over this node's host.</summary>
 internal sealed class RoomCalls(IChatHost host) : IDisposable
 {
+    private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMilliseconds(250);
+
     private readonly Lazy<RoomRelayDriver> _relays = new(() => new RoomRelayDriver(host, static _ => { }));
 
     // Rooms remember the last commands of each client: one that has a single command under way is never forgotten too early.
@@ -20,12 +22,17 @@ internal sealed class RoomCalls(IChatHost host) : IDisposable
     public async Task<RoomReply> CallAsync(string room, RoomCommand command, Guid? once, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();
-        if (once is { } key) return await Told(host.ExecuteAsync(room, command, new CommandId(new ClientId(IdOf(key)), 1), IChatHost.Unordered), isQuestion: false, cancel).ConfigureAwait(false);
+        if (once is { } key)
+        {
+            var answer = host.ExecuteAsync(room, command, new CommandId(new ClientId(IdOf(key)), 1), IChatHost.Unordered);
+            return ForPrograms(await Told(answer, isQuestion: false, cancel).ConfigureAwait(false));
+        }
+
         if (!_idle.TryTake(out var last)) last = new CommandId(new ClientId(IdOf(new Guid(RandomNumberGenerator.GetBytes(16)))), 0);
         var id = last with { Sequence = last.Sequence + 1 };
         var reply = await Told(host.ExecuteAsync(room, command, id, IChatHost.Unordered), isQuestion: false, cancel).ConfigureAwait(false);
         _idle.Add(id); // Not after a failure: its command may still be on its way.
-        return reply;
+        return ForPrograms(reply);
     }
 
     /// <inheritdoc cref="IChatHost.StandingAsync" path="/summary" />
@@ -39,22 +46,27 @@ internal sealed class RoomCalls(IChatHost host) : IDisposable
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 1_000);
-        return await host.ReadAsync(room, after, limit).WaitAsync(cancel).ConfigureAwait(false)
+        return await Told(host.ReadAsync(room, after, limit), isQuestion: true, cancel).ConfigureAwait(false)
             ?? throw new ChatRoomException("The history cannot be read: the store does not answer.", mayHaveTakenEffect: false, isTransient: true);
     }
 
     /// <summary>What happens in a room behind a sequence, as it happens; null begins now.</summary>
     public async IAsyncEnumerable<RoomItem> FollowAsync(string room, long? after, [EnumeratorCancellation] CancellationToken cancel)
     {
-        using var reader = new RoomReader();
-        var relay = _relays.Value.Follow(room, reader);
-        try
+        while (true)
         {
-            await foreach (var item in reader.ReadAsync(relay, after, cancel).ConfigureAwait(false)) yield return item;
-        }
-        finally
-        {
-            relay.Remove(reader);
+            using var reader = new RoomReader();
+            var relay = _relays.Value.Follow(room, reader);
+            try
+            {
+                await foreach (var item in reader.ReadAsync(relay, after, cancel).ConfigureAwait(false)) yield return item;
+            }
+            finally
+            {
+                relay.Remove(reader);
+            }
+
+            if ((reader.Cursor ?? after) is { } cursor) after = await RewindAsync(room, cursor, reader.At, cancel).ConfigureAwait(false);
         }
     }
 
@@ -76,6 +88,25 @@ internal sealed class RoomCalls(IChatHost host) : IDisposable
             throw new ChatRoomException(e.Message, !isUndone, e.IsRetryable, e);
         }
     }
+
+    /// <summary>The store went back: returns the newest item that a reader has seen and that is still there.</summary>
+    private async Task<long> RewindAsync(string room, long after, long at, CancellationToken cancel)
+    {
+        for (; ; await Task.Delay(AskAgainAfter, cancel).ConfigureAwait(false))
+        {
+            try
+            {
+                var standing = await host.StandingAsync(room, "").WaitAsync(cancel).ConfigureAwait(false);
+                return await _relays.Value.SharedAsync(room, after, at, standing with { ReadsFrom = 1 }).ConfigureAwait(false);
+            }
+            catch (HostException failure) when (failure.IsRetryable)
+            {
+                // The stream waits for the store, as it does at any other time.
+            }
+        }
+    }
+
+    private static RoomReply ForPrograms(RoomReply reply) => reply.ReadsFrom == 0 ? reply : reply with { ReadsFrom = 0 };
 
     private static UInt128 IdOf(Guid key) => System.Buffers.Binary.BinaryPrimitives.ReadUInt128BigEndian(key.ToByteArray(bigEndian: true));
 }

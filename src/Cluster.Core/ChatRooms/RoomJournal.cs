@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Globalization;
 using ActorCluster.Conferences;
@@ -6,7 +7,7 @@ using ActorCluster.Persistence;
 namespace ActorCluster.ChatRooms;
 
 /// <summary>Reads the rooms' rows straight from the journal's table. Thread-safe.</summary>
-internal sealed class RoomJournal : IAsyncDisposable
+internal sealed class RoomJournal : IDisposable
 {
     private const int RetiredMax = 2 * ChatRoomActor.SnapshotEvery; // More than comes until the next snapshot.
 
@@ -17,17 +18,35 @@ internal sealed class RoomJournal : IAsyncDisposable
     private readonly string _ages;
     private int _losses;
 
-    public RoomJournal(StoreAddress store)
+    /// <param name="store">Where they are.</param>
+    /// <param name="age">No read returns older events; zero for any age.</param>
+    public RoomJournal(StoreAddress store, TimeSpan age = default)
     {
+        OldestTicks = () => age > TimeSpan.Zero ? (TimeProvider.System.GetUtcNow() - age).UtcTicks : 0;
+        Health = store.Health;
+        Snapshots = new SnapshotRows(store);
         _reader = new StoreReader(store);
-        (Rows, Lists, Search, Files) = (new RoomRows(store), new OwnRooms(store, _reader), new RoomSearch(store, _reader), new FileStore(store));
+        Rows = new RoomRows(store);
+        Lists = new OwnRooms(store, _reader, OldestTicks);
+        Search = new RoomSearch(store, _reader, OldestTicks);
+        Files = new FileStore(store, OldestTicks);
         var table = store.Table(JournalSchema.Journal);
-        var kept = store.IsPostgres ? "NOT deleted" : "deleted = 0";
+        var kept = "NOT deleted AND created >= @oldest";
         _read = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND sequence_number > @after AND {kept} ORDER BY sequence_number LIMIT @limit";
         _some = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND {kept} AND sequence_number IN ";
         _highest = $"SELECT sequence_number FROM {table} WHERE persistence_id = @id ORDER BY sequence_number DESC LIMIT 1";
         _ages = $"SELECT sequence_number, created FROM {table} WHERE persistence_id = @id AND sequence_number <= @upTo ORDER BY sequence_number LIMIT @limit";
     }
+
+    /// <summary>When the oldest event that may be read was written.</summary>
+    public Func<long> OldestTicks { get; }
+
+    public StoreHealth Health { get; }
+
+    public SnapshotRows Snapshots { get; }
+
+    /// <summary>Rooms that could not be read for a reason that stays, with that reason. Their next actor reports it.</summary>
+    public ConcurrentDictionary<string, string> Unreadable { get; } = new(StringComparer.Ordinal);
 
     /// <summary>What else is written with events.</summary>
     public RoomRows Rows { get; }
@@ -109,11 +128,7 @@ internal sealed class RoomJournal : IAsyncDisposable
         return retired == 0 ? 0 : await RetiredAsync(room, snapshot, retention, now, RetiredMax).ConfigureAwait(false);
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await Files.DisposeAsync().ConfigureAwait(false);
-        await _reader.DisposeAsync().ConfigureAwait(false);
-    }
+    public void Dispose() => Files.Dispose();
 
     private Task<long> RetiredAsync(string room, long snapshot, RoomRetention retention, DateTimeOffset now, int limit) => _reader.RunAsync(
         new StoreStatement(_ages, ("id", IdOf(room)), ("upTo", snapshot), ("limit", limit)),
@@ -128,5 +143,5 @@ internal sealed class RoomJournal : IAsyncDisposable
         RowsAsync($"{_some}({string.Join(',', seqs.Select(seq => seq.ToString(CultureInfo.InvariantCulture)))})", ("id", IdOf(room)));
 
     private Task<List<(long Seq, StoredEvent Stored)>> RowsAsync(string sql, params (string Name, object Value)[] values) =>
-        _reader.ReadAsync(new StoreStatement(sql, values), row => (row.GetInt64(0), ChatRoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
+        _reader.ReadAsync(new StoreStatement(sql, [.. values, ("oldest", OldestTicks())]), row => (row.GetInt64(0), ChatRoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
 }

@@ -15,6 +15,7 @@ internal sealed class RoomMemory(IRoomRules? rules = null)
     private readonly IRoomRules _room = rules ?? new ChatRoom();
     private readonly CommandWindow _window = new();
     private long _messages;
+    private long _headAt;
 
     /// <summary>Sequence of the newest event.</summary>
     public long Head { get; private set; }
@@ -24,6 +25,14 @@ internal sealed class RoomMemory(IRoomRules? rules = null)
 
     /// <summary>Decides on a call and takes its effect in.</summary>
     public RoomTurn Take(RoomCommand command, CommandId id, long after, long nowUnixMs)
+    {
+        var turn = Decide(command, id, after, nowUnixMs);
+        return command is RoomCommand.Join && turn.Reply is { Refusal: RoomRefusal.None } joined && _room.ReadsFrom(command.User) is > 1 and var first
+            ? turn with { Reply = joined with { ReadsFrom = first } }
+            : turn;
+    }
+
+    private RoomTurn Decide(RoomCommand command, CommandId id, long after, long nowUnixMs)
     {
         var isOvertaken = false;
         switch (_window.Find(id, out var executed))
@@ -65,7 +74,12 @@ internal sealed class RoomMemory(IRoomRules? rules = null)
     public StoredEvent? Act(RoomCommand command, long nowUnixMs) => _room.Decide(command, nowUnixMs).Event is { } happened ? Record(happened, default, 0, nowUnixMs) : null;
 
     /// <summary>What it says of a user.</summary>
-    public RoomStanding Standing(string user, bool withConference = false) => new(_room.JoinedSeq(user), Head, Members, withConference ? _room.StateFor(user) : null) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
+    public RoomStanding Standing(string user, bool withConference = false) => new(_room.JoinedSeq(user), Head, Members, withConference ? _room.StateFor(user) : null)
+    {
+        ReadsFrom = _room.ReadsFrom(user),
+        IsClosed = _room.IsClosed,
+        HeadAt = _headAt,
+    };
 
     /// <summary>Takes a row of the journal in.</summary>
     /// <exception cref="InvalidDataException">Rows before it are missing.</exception>
@@ -101,6 +115,7 @@ internal sealed class RoomMemory(IRoomRules? rules = null)
     {
         var changes = _room.Apply(happened, seq);
         Head = seq;
+        _headAt = atUnixMs;
         if (happened is RoomEvent.Said) _messages++;
         if (id != default) _window.NoteExecuted(id, seq, Members, atUnixMs, mark);
         return changes;

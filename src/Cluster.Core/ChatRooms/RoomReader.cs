@@ -10,6 +10,12 @@ internal sealed class RoomReader : IRoomFollower, IDisposable
 
     private readonly SemaphoreSlim _news = new(0, 1);
 
+    /// <summary>How far it has read; null before that is known.</summary>
+    public long? Cursor { get; private set; }
+
+    /// <summary>The time of the last item that it has read; 0 for none.</summary>
+    public long At { get; private set; }
+
     public void RoomChanged(RoomRelay room)
     {
         try { _news.Release(); }
@@ -17,7 +23,7 @@ internal sealed class RoomReader : IRoomFollower, IDisposable
         catch (ObjectDisposedException) { } // He has just gone.
     }
 
-    /// <summary>Items behind a sequence, in order and without a gap, for as long as somebody reads.</summary>
+    /// <summary>Items behind a sequence, in order and without a gap, until the relay is outdated.</summary>
     /// <param name="relay">Of the room.</param>
     /// <param name="after">Null: what happens from now on.</param>
     /// <param name="cancel">Ends it.</param>
@@ -25,11 +31,11 @@ internal sealed class RoomReader : IRoomFollower, IDisposable
     public async IAsyncEnumerable<RoomItem> ReadAsync(RoomRelay relay, long? after, [EnumeratorCancellation] CancellationToken cancel)
     {
         var items = new List<RoomItem>();
-        while (true)
+        while (!relay.IsOutdated)
         {
             items.Clear();
             var isHere = relay.TryRead(after ?? long.MaxValue, items, PageItems, out var last);
-            after ??= last;
+            Cursor = after ??= last;
             if (!isHere && last is not null)
             {
                 if (await relay.ReadAsync(after!.Value, PageItems).WaitAsync(cancel).ConfigureAwait(false) is { } read) items.AddRange(read);
@@ -37,8 +43,10 @@ internal sealed class RoomReader : IRoomFollower, IDisposable
             }
             foreach (var item in items)
             {
+                if (relay.IsOutdated) yield break;
                 yield return item;
-                after = item.Seq;
+                Cursor = after = item.Seq;
+                At = item.AtUnixMs;
             }
             if (items.Count == 0 && (isHere || last is null)) await _news.WaitAsync(cancel).ConfigureAwait(false);
         }

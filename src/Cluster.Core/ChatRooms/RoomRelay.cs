@@ -34,6 +34,8 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
     /// <summary>Sequence of the newest item here. Followers are told after it has grown.</summary>
     public long Newest => Volatile.Read(ref _newest);
 
+    public bool IsOutdated { get; private set; }
+
     /// <summary>More than one follower.</summary>
     public bool HasSeveral => _groupsCopy is [_, _, ..] or [{ IsSingle: false }];
 
@@ -78,8 +80,14 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
     }
 
     /// <summary>To be called four times a second: renews the subscription every 2 s, since a room forgets who is silent, and asks sooner while it is unanswered.</summary>
-    public void Tick()
+    /// <param name="oldestUnixMs">Older items have expired.</param>
+    public void Tick(long oldestUnixMs)
     {
+        lock (_lock)
+        {
+            if (_stream.Expire(oldestUnixMs)) _frame = null;
+        }
+
         var ticks = Interlocked.Increment(ref _ticks);
         if (ticks % RenewTicks == 0 || (!_isAnswered && BitOperations.IsPow2(ticks))) driver.Subscribe(this);
     }
@@ -96,6 +104,19 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
             last = _stream.IsLive ? _stream.Last : null;
             return _stream.TryRead(after, into, max);
         }
+    }
+
+    /// <inheritdoc cref="RoomStream.HasNoneFrom" />
+    public bool HasNoneFrom(long seq, Predicate<RoomItem> fits)
+    {
+        lock (_lock) return _stream.HasNoneFrom(seq, fits);
+    }
+
+    /// <summary>The store went back: its followers must find out where they stand, and follow another relay.</summary>
+    public void Outdate()
+    {
+        IsOutdated = true;
+        TellAll();
     }
 
     /// <inheritdoc cref="RoomStream.TryPage" />
@@ -203,7 +224,7 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
             {
                 if (items is not null) _stream.Filled(items);
                 Volatile.Write(ref _newest, _stream.Last);
-                _isFilling = _stream.IsBehind && !_isDead;
+                _isFilling = _stream.IsBehind && !_isDead && !IsOutdated;
                 if (!_isFilling) break;
             }
             TellAll();

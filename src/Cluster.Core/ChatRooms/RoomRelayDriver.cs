@@ -20,6 +20,7 @@ internal sealed class RoomRelayDriver : IDisposable
     public RoomRelayDriver(IChatHost host, Action<string> tellFault)
     {
         (_host, _tellFault) = (host, tellFault);
+        host.WentBack += OutdateAll;
         _clock = new Timer(_ => Tick(), null, TickEvery, TickEvery);
     }
 
@@ -64,7 +65,19 @@ internal sealed class RoomRelayDriver : IDisposable
         }
     }
 
-    public void Dispose() => _clock.Dispose();
+    /// <inheritdoc cref="RoomRewind.FindAsync" path="/summary" />
+    /// <exception cref="HostException">The store does not answer.</exception>
+    public Task<long> SharedAsync(string room, long after, long at, RoomStanding standing) => RoomRewind.FindAsync(after, at, standing, async seq =>
+    {
+        var page = await PageAsync(room, seq - 1, 1, seq).ConfigureAwait(false) ?? throw new HostException(HostFailure.StoreUnavailable, "The store does not answer.");
+        return page is [var item] && item.Seq == seq ? item.AtUnixMs : null;
+    });
+
+    public void Dispose()
+    {
+        _host.WentBack -= OutdateAll;
+        _clock.Dispose();
+    }
 
     internal void Subscribe(RoomRelay relay) => _host.Follow(relay.Name, relay);
 
@@ -74,6 +87,16 @@ internal sealed class RoomRelayDriver : IDisposable
 
     private void Tick()
     {
-        foreach (var (_, relay) in _rooms) relay.Tick();
+        var oldest = _host.OldestUnixMs;
+        foreach (var (_, relay) in _rooms) relay.Tick(oldest);
+    }
+
+    private void OutdateAll()
+    {
+        foreach (var (_, relay) in _rooms)
+        {
+            Forget(relay);
+            relay.Outdate();
+        }
     }
 }

@@ -11,4 +11,7 @@ public sealed record RoomReply(RoomRefusal Refusal, long Seq, int Members)
 
     /// <summary>With a join: the sequence since which the user is a member now; 0: he is none any more, and this answers a repeat.</summary>
     public long Since { get; init; } = Seq;
+
+    /// <summary>With a join: the first event that the user may read; 0 for the room's first. Programs are never given it.</summary>
+    internal long ReadsFrom { get; init; }
 }

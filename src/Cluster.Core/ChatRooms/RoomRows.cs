@@ -5,8 +5,6 @@ namespace ActorCluster.ChatRooms;
 /// <summary>Statements for the rows that change with a room's events.</summary>
 internal sealed class RoomRows
 {
-    private static readonly WireType s_events = ChatRoomWire.Types.Single(t => t.Type == typeof(StoredEvent));
-
     private readonly string _set;
     private readonly string _remove;
     private readonly string _removeAll;
@@ -61,7 +59,7 @@ internal sealed class RoomRows
 
     /// <summary>A message reads otherwise from now on, in old pages too.</summary>
     public StoreStatement Rewrite(string room, long seq, StoredEvent message) =>
-        new(_rewrite, ("message", s_events.Write(message)), ("room", RoomJournal.IdOf(room)), ("seq", seq));
+        new(_rewrite, ("message", ChatRoomWire.Stored(message).Bytes), ("room", RoomJournal.IdOf(room)), ("seq", seq));
 
     /// <summary>Somebody has read up to an event.</summary>
     public StoreStatement Read(string room, string user, long seq) => new(_read, ("seq", seq), ("user", user), ("room", RoomJournal.IdOf(room)));

@@ -4,7 +4,7 @@ using ActorCluster.Persistence;
 namespace ActorCluster.ChatRooms;
 
 /// <summary>Finds messages by their text, the newest first. Reads them as they are kept: there is no index to grow old or to be cleared of what was deleted. Thread-safe.</summary>
-internal sealed class RoomSearch(StoreAddress store, StoreReader reader)
+internal sealed class RoomSearch(StoreAddress store, StoreReader reader, Func<long> oldest)
 {
     /// <summary>Longest text that is looked for.</summary>
     public const int TextCharactersMax = 100;
@@ -22,7 +22,12 @@ internal sealed class RoomSearch(StoreAddress store, StoreReader reader)
     private const int Page = 1_000;
 
     private readonly string _read =
-        $"SELECT sequence_number, manifest, message FROM {store.Table(JournalSchema.Journal)} WHERE persistence_id = @id AND sequence_number < @before AND sequence_number >= @from AND manifest = '{ChatRoomWire.Message}' AND NOT deleted ORDER BY sequence_number DESC";
+        $"""
+        SELECT sequence_number, manifest, message FROM {store.Table(JournalSchema.Journal)}
+        WHERE persistence_id = @id AND sequence_number < @before AND sequence_number >= @from
+        AND manifest = '{ChatRoomWire.Message}' AND NOT deleted AND created >= @oldest
+        ORDER BY sequence_number DESC
+        """;
 
     /// <summary>Looks through one room.</summary>
     /// <param name="room">Which.</param>
@@ -40,7 +45,7 @@ internal sealed class RoomSearch(StoreAddress store, StoreReader reader)
         {
             var low = Math.Max(from, before - Page);
             var rows = await reader.ReadAsync(
-                new StoreStatement(_read, ("id", RoomJournal.IdOf(room)), ("before", before), ("from", low)),
+                new StoreStatement(_read, ("id", RoomJournal.IdOf(room)), ("before", before), ("from", low), ("oldest", oldest())),
                 row => ChatRoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).ToItem(row.GetInt64(0))).ConfigureAwait(false);
             foreach (var item in rows)
             {

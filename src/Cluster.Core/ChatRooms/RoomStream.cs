@@ -52,6 +52,19 @@ internal sealed class RoomStream
         return true;
     }
 
+    /// <summary>Whether all items from a sequence on are here, and none of them fits.</summary>
+    public bool HasNoneFrom(long seq, Predicate<RoomItem> fits) =>
+        IsLive && !IsBehind && seq >= Before && _window.FindIndex((int)Math.Clamp(seq - Before - 1, 0, _window.Count), fits) < 0;
+
+    /// <summary>Drops the items that are older than a time; true if there were any.</summary>
+    public bool Expire(long oldestUnixMs)
+    {
+        if (_window.Count == 0 || _window[0].AtUnixMs >= oldestUnixMs) return false;
+        var kept = _window.FindIndex(item => item.AtUnixMs >= oldestUnixMs);
+        _window.RemoveRange(0, kept < 0 ? _window.Count : kept);
+        return true;
+    }
+
     /// <summary>A page as of a head that the owner named; false when some of it must be read from the journal.</summary>
     public bool TryPage(long after, List<RoomItem> into, int max, long head) => TryRead(after, into, max) && (into.Count == max || Last >= head);
 

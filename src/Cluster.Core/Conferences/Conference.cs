@@ -53,6 +53,13 @@ internal sealed class Conference : IRoomRules
 
     public long JoinedSeq(string user) => Of(user) is { Standing: PersonStanding.Here } person ? person.Since : 0;
 
+    /// <remarks>Snapshots of 54aa57a do not record admissions; behind a lobby the join stands in for them.</remarks>
+    public long ReadsFrom(string user) => Of(user) switch
+    {
+        { ReadsFrom: > 0 } admitted => admitted.ReadsFrom,
+        var person => _plan.HasLobby && user != _madeBy ? Math.Max(1, person.Since) : 1,
+    };
+
     public RoomDecision Decide(RoomCommand command, long nowUnixMs) => command switch
     {
         ConferenceCommand.Schedule when _madeBy is not null => Refuse(RoomRefusal.RoomExists),
@@ -98,7 +105,7 @@ internal sealed class Conference : IRoomRules
                 Set(new Person(created.User, PersonStanding.Here, seq, IsHost: true, IsAttended: created.IsAttended));
                 break;
             case RoomEvent.Joined joined:
-                Set(Of(joined.User).As(PersonStanding.Here, seq) with { IsAttended = joined.IsAttended });
+                Set(LetIn(Of(joined.User), seq).As(PersonStanding.Here, seq) with { IsAttended = joined.IsAttended });
                 break;
             case ConferenceEvent.Waits(var user):
                 Set(Of(user).As(PersonStanding.Waiting, seq));
@@ -137,6 +144,8 @@ internal sealed class Conference : IRoomRules
     private ConferenceState State() => new(_madeBy!, _plan, _isStarted, _isLocked, _hasEnded, [.. _people.Values.OrderBy(p => p.Since)], _media) { IsPinned = _isPinned };
 
     private Person Of(string user) => _people.GetValueOrDefault(user) ?? new Person(user);
+
+    private static Person LetIn(Person person, long seq) => person.Standing == PersonStanding.Waiting ? person with { ReadsFrom = seq } : person;
 
     private RoomDecision Join(RoomCommand.Join join, long nowUnixMs)
     {
@@ -214,7 +223,7 @@ internal sealed class Conference : IRoomRules
                 _isPinned = did.Act == ConferenceAct.Pin;
                 break;
             case ConferenceAct.Admit:
-                Set(whom.As(PersonStanding.Welcome, seq));
+                Set((_plan.HasLobby ? whom with { ReadsFrom = seq } : LetIn(whom, seq)).As(PersonStanding.Welcome, seq));
                 break;
             case ConferenceAct.Remove:
                 Set(whom.As(PersonStanding.Removed, seq));

@@ -49,6 +49,7 @@ internal static class ConferenceWire
                 HasHandUp = person.HasHandUp,
                 Sends = (int)person.Sends,
                 IsAttended = person.IsAttended,
+                ReadsFrom = person.ReadsFrom,
             });
         }
         return wire;
@@ -60,7 +61,7 @@ internal static class ConferenceWire
         wire.IsStarted,
         wire.IsLocked,
         wire.HasEnded,
-        [.. wire.People.Select(p => new Person(p.Name, (PersonStanding)p.Standing, p.Since, p.IsHost, p.IsMuted, p.HasHandUp, (MediaKinds)p.Sends, p.IsAttended))],
+        [.. wire.People.Select(p => new Person(p.Name, (PersonStanding)p.Standing, p.Since, p.IsHost, p.IsMuted, p.HasHandUp, (MediaKinds)p.Sends, p.IsAttended) { ReadsFrom = p.ReadsFrom })],
         From(wire.Media))
     { IsPinned = wire.IsPinned };
 }

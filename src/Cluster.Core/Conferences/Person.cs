@@ -31,6 +31,9 @@ internal enum PersonStanding
 internal sealed record Person(
     string Name, PersonStanding Standing = PersonStanding.None, long Since = 0, bool IsHost = false, bool IsMuted = false, bool HasHandUp = false, MediaKinds Sends = MediaKinds.None, bool IsAttended = false)
 {
+    /// <summary>The event that ended the person's wait, and the first that they may read; 0 where none is recorded.</summary>
+    public long ReadsFrom { get; init; }
+
     /// <summary>As he stands after an event; whoever is not in it sends nothing and has no hand up.</summary>
-    public Person As(PersonStanding standing, long since) => new(Name, standing, since, IsHost && standing != PersonStanding.Removed);
+    public Person As(PersonStanding standing, long since) => new(Name, standing, since, IsHost && standing != PersonStanding.Removed) { ReadsFrom = ReadsFrom };
 }

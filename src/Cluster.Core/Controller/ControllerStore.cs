@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
-using Npgsql;
 
 namespace ActorCluster.Controller;
 
@@ -28,15 +27,22 @@ internal sealed class ControllerStore : IAsyncDisposable
     /// <exception cref="StoreAwayException">The store did not answer.</exception>
     public Task<ImmutableArray<ControllerRow>> ReadAsync() => _line.ReadAsync(async db =>
     {
-        await using var command = db.Command($"SELECT c.name, node, c.life, token, renewal, wanted, timeline, h.life FROM {_rows} c LEFT JOIN {_hosts} h ON h.name = c.name ORDER BY c.name, h.life");
-        await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
         var rows = ImmutableArray.CreateBuilder<ControllerRow>();
-        while (await reader.ReadAsync().ConfigureAwait(false))
+        var read = await db.ReadAsync(
+            row => (
+                Row: new ControllerRow(row.GetString(0), row.GetString(1), row.GetInt64(2), row.GetInt64(3), row.GetInt64(4), row.GetString(5), row.GetString(6)),
+                Host: row.IsDBNull(7) ? (long?)null : row.GetInt64(7)),
+            $"""
+            SELECT c.name, node, c.life, token, renewal, wanted, timeline, h.life
+            FROM {_rows} c LEFT JOIN {_hosts} h ON h.name = c.name
+            ORDER BY c.name, h.life
+            """).ConfigureAwait(false);
+        foreach (var (row, host) in read)
         {
-            if (rows.Count == 0 || rows[^1].Name != reader.GetString(0))
-                rows.Add(new ControllerRow(reader.GetString(0), reader.GetString(1), reader.GetInt64(2), reader.GetInt64(3), reader.GetInt64(4), reader.GetString(5), reader.GetString(6)));
-            if (!reader.IsDBNull(7)) rows[^1] = rows[^1] with { Hosts = rows[^1].Hosts.Add(reader.GetInt64(7)) };
+            if (rows.Count == 0 || rows[^1].Name != row.Name) rows.Add(row);
+            if (host is { } life) rows[^1] = rows[^1] with { Hosts = rows[^1].Hosts.Add(life) };
         }
+
         return rows.ToImmutable();
     });
 
@@ -81,9 +87,5 @@ internal sealed class ControllerStore : IAsyncDisposable
 
     private async Task<bool> ChangeAsync(string sql, params (string Name, object? Value)[] values) => await _line.WriteAsync(db => db.RunAsync(sql, values)).ConfigureAwait(false) > 0;
 
-    private async Task ReadTimelineAsync(StoreSession db)
-    {
-        try { Timeline = (await db.ReadAsync(row => row.GetString(0), "SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)").ConfigureAwait(false))[0]; }
-        catch (PostgresException) { Timeline = ""; } // Some services keep it to themselves. A standby is none that can be written to, and shows that at the first change.
-    }
+    private async Task ReadTimelineAsync(StoreSession db) => Timeline = await PostgresMeetingPlace.TimelineAsync(db).ConfigureAwait(false);
 }

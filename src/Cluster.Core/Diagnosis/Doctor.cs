@@ -27,10 +27,17 @@ internal sealed class Doctor(ActorSystem system, NodeLife life, StoreAddress sto
     private Dictionary<string, int> _orphans = [];
     private HashSet<RegionExam.Twin> _twins = [];
     private List<Finding> _ofStore = [];
+    private ImmutableArray<Finding> _found = [];
     private ImmutableArray<Finding> _written = [];
 
-    /// <summary>Of the last round, faults first.</summary>
-    public ImmutableArray<Finding> Findings { get; private set; } = [];
+    /// <summary>Warnings about settings that were logged at the start.</summary>
+    public IReadOnlyList<string> Logged { get; init; } = [];
+
+    /// <summary>Of the last round, and what happens to writes right now; faults first.</summary>
+    public ImmutableArray<Finding> Findings => [.. OfWrites.Union(_found.Where(f => f.Kind != Finding.WritesFail)).OrderByDescending(f => f.IsFault)];
+
+    /// <summary>While the database does not answer at all, the node says that instead.</summary>
+    private IEnumerable<Finding> OfWrites => life.StoreFault is null ? WriteWatch.FindingsOf(store.Health) : [];
 
     /// <summary>Nothing keeps two owners from writing: rooms must write nothing.</summary>
     public bool IsUnfenced => _ofStore.Exists(static f => f.IsFault);
@@ -54,9 +61,9 @@ internal sealed class Doctor(ActorSystem system, NodeLife life, StoreAddress sto
         await using var line = new StoreLine(store);
         try { _ofStore = await line.ReadAsync(db => OfStoreAsync(new StoreExam(db, store))).ConfigureAwait(false); }
         catch (StoreAwayException) { } // The life says so; what was found last stands.
-        ImmutableArray<Finding> ofNode = [.. ofRegions, .. settings([.. life.Roster.In.UnionBy([life.Self], l => l.Id)]).Select(Finding.OfSettings)];
-        foreach (var news in _ofStore.Concat(ofNode).Except(Findings)) log.Found(news.IsFault ? LogLevel.Error : LogLevel.Warning, news.Text);
-        Findings = [.. _ofStore.Concat(ofNode).OrderByDescending(f => f.IsFault)];
+        ImmutableArray<Finding> ofNode = [.. OfWrites, .. ofRegions, .. settings([.. life.Roster.In.UnionBy([life.Self], l => l.Id)]).Concat(Logged).Select(Finding.OfSettings)];
+        foreach (var news in _ofStore.Concat(ofNode).Except(_found).Where(f => !Logged.Contains(f.Text))) log.Found(news.IsFault ? LogLevel.Error : LogLevel.Warning, news.Text);
+        _found = [.. _ofStore, .. ofNode];
         if (ofNode.SequenceEqual(_written)) return;
         try
         {
@@ -80,6 +87,7 @@ internal sealed class Doctor(ActorSystem system, NodeLife life, StoreAddress sto
         var isOldest = members.FirstOrDefault()?.Id == life.Self.Id;
         var orphans = await _regions.WithoutCoordinatorAsync().ConfigureAwait(false);
         var twins = isOldest && members.Count > 1 ? await _regions.TwinsAsync(members).ConfigureAwait(false) : [];
+        var forgetting = await _regions.ForgettingAsync().ConfigureAwait(false);
         if (!IsCalm(members)) (orphans, twins) = ([], []);
         _orphans = orphans.ToDictionary(type => type, type => _orphans.GetValueOrDefault(type) + 1);
         var lasting = twins.Intersect(_twins).GroupBy(t => t with { Entity = "" }).Take(Finding.ToldMax).ToList();
@@ -92,7 +100,7 @@ internal sealed class Doctor(ActorSystem system, NodeLife life, StoreAddress sto
             if (member.Id == life.Self.Id) BeginAnew(OutReasons.Words(OutReason.Twin));
             else await life.Place.DeclareOutAsync(member, OutReason.Twin).ConfigureAwait(false);
         }
-        return [.. _orphans.Where(o => o.Value >= ToldAfter).Select(o => Orphan(o.Key)), .. lasting.Select(t => AliveTwice(t.Key, members))];
+        return [.. forgetting, .. _orphans.Where(o => o.Value >= ToldAfter).Select(o => Orphan(o.Key)), .. lasting.Select(t => AliveTwice(t.Key, members))];
     }
 
     /// <summary>While members come, go or are not heard, regions are in disorder for reasons that pass.</summary>

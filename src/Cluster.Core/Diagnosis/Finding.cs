@@ -1,7 +1,9 @@
 namespace ActorCluster.Diagnosis;
 
 /// <summary>Something that is wrong, and of which nothing else would tell.</summary>
-/// <param name="Kind"><c>no-coordinator</c>, <c>alive-twice</c>, <c>no-unique-key</c>, <c>two-writers</c>, <c>lost-events</c> or <c>settings</c>.</param>
+/// <param name="Kind">
+/// <c>no-coordinator</c>, <c>alive-twice</c>, <c>no-unique-key</c>, <c>two-writers</c>, <c>lost-events</c>, <c>writes-fail</c>, <c>damaged</c> or <c>settings</c>.
+/// </param>
 /// <param name="IsFault">A promise does not hold; else a warning that one may not.</param>
 /// <param name="Text">The thing and its mend, for people.</param>
 public sealed record Finding(string Kind, bool IsFault, string Text)
@@ -11,9 +13,13 @@ public sealed record Finding(string Kind, bool IsFault, string Text)
     internal const string NoUniqueKey = "no-unique-key";
     internal const string TwoWriters = "two-writers";
     internal const string LostEvents = "lost-events";
+    internal const string WritesFail = "writes-fail";
+    internal const string Damaged = "damaged";
 
     /// <summary>So many of a kind are told.</summary>
     internal const int ToldMax = 20;
 
     internal static Finding OfSettings(string text) => new("settings", IsFault: false, text);
+
+    internal static Finding OfDamage(string what) => new(Damaged, IsFault: true, $"The database is damaged: {what}. Restore a backup.");
 }

@@ -1,6 +1,7 @@
 using ActorCluster.Nodes;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
+using Akka.DistributedData;
 
 namespace ActorCluster.Diagnosis;
 
@@ -35,6 +36,22 @@ internal sealed class RegionExam(ActorSystem system)
             }
         }
         return twins;
+    }
+
+    /// <summary>A warning if a region of the application remembers its entities in the replicator that our regions share, which keeps nothing on disk.</summary>
+    /// <remarks>Akka has one replicator for each role, and the first region decides whether it is durable.</remarks>
+    public async Task<List<Finding>> ForgettingAsync()
+    {
+        const string Replicator = "/system/sharding/replicator";
+        if ((await AskAsync<ActorIdentity>(system.ActorSelection(Replicator), new Identify(null)).ConfigureAwait(false))?.Subject is not { } replicator) return [];
+        var keys = await AskAsync<GetKeysIdsResult>(replicator, Dsl.GetKeyIds).ConfigureAwait(false);
+        if (keys?.Keys.Any(key => key.StartsWith("shard-", StringComparison.Ordinal)) != true) return [];
+        var store = await AskAsync<ActorIdentity>(system.ActorSelection($"{Replicator}/durableStore"), new Identify(null)).ConfigureAwait(false);
+        return store is { Subject: null }
+            ? [Finding.OfSettings(
+                "A shard region without a role remembers its entities in distributed data, which forgets them when all nodes restart. " +
+                "Set its RememberEntitiesStore to Eventsourced, or give it a role.")]
+            : [];
     }
 
     private static async Task<T?> AskAsync<T>(ICanTell whom, object question)

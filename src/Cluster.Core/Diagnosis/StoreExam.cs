@@ -1,3 +1,5 @@
+using System.Data.Common;
+using ActorCluster.Events;
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
 
@@ -48,15 +50,34 @@ internal sealed class StoreExam(StoreSession db, StoreAddress store)
     public async Task<List<Finding>> ServerAsync() => !store.IsPostgres ? [] : await db.ReadAsync(
         row => Finding.OfSettings(row.GetString(0) switch
         {
-            "recovery" => StorePreparation.InRecovery,
+            "recovery" => PostgresHosts.ReadOnly,
+            "encoding" => "The database's encoding is not UTF8, so names, titles and topics with other characters are rejected. Restore a backup into a UTF8 database.",
             "connections" => "PostgreSQL has less than a tenth of its connections left, and rooms that wake need more. Raise max_connections.",
             var off => $"PostgreSQL has {off} = off, so a power cut loses messages that were acknowledged. Set it to on.",
         }),
-        """
+        $"""
         SELECT name FROM unnest(ARRAY['fsync', 'synchronous_commit']) name WHERE current_setting(name) = 'off'
+        UNION ALL SELECT 'encoding' WHERE EXISTS ({PostgresFitness.NarrowEncoding})
         UNION ALL SELECT 'recovery' WHERE pg_is_in_recovery()
         UNION ALL SELECT 'connections' WHERE (SELECT sum(numbackends) FROM pg_stat_database) > 0.9 * CAST(current_setting('max_connections') AS integer)
         """).ConfigureAwait(false);
+
+    /// <summary>Has the database read all that it stores. Slow.</summary>
+    public async Task<List<Finding>> DamageAsync()
+    {
+        try
+        {
+            if (!store.IsPostgres)
+                return await db.AskAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is string and not "ok" and var damage ? [Finding.OfDamage(OneLine.Of($"{damage}"))] : [];
+            foreach (var table in (await TablesAsync().ConfigureAwait(false)).Where(name => name.StartsWith("ac_", StringComparison.Ordinal)))
+                await db.AskAsync($"SELECT sum(length(CAST(t AS text))) FROM {store.Table(table)} t").ConfigureAwait(false);
+            return [];
+        }
+        catch (DbException cause) when (StoreErrors.DamageIn(cause) is not null)
+        {
+            return [Finding.OfDamage(StoreErrors.Describe(cause))];
+        }
+    }
 
     /// <summary>Numbers that were written twice, which takes a journal without its key. Reads so many of the newest events.</summary>
     public Task<List<Finding>> DoublesAsync(long newest = long.MaxValue) => db.ReadAsync(

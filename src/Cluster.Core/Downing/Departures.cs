@@ -5,7 +5,7 @@ using Akka.Remote;
 
 namespace ActorCluster.Downing;
 
-/// <summary>Makes the actor system's members agree with the store: whoever is out there is downed here, and nobody else.</summary>
+/// <summary>Makes the actor system's members agree with the store: a member is downed exactly when its row says so, or when it has none.</summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class Departures(ActorSystem system, Cluster cluster)
 {
@@ -43,6 +43,19 @@ internal sealed class Departures(ActorSystem system, Cluster cluster)
             if (member.Status != MemberStatus.Down) cluster.Down(member.Address);
         }
         return waits;
+    }
+
+    /// <summary>Downs members that have no row, and returns their addresses.</summary>
+    /// <param name="members">As they were before the rows were read: a member registers before it joins.</param>
+    /// <param name="roster">The rows.</param>
+    public List<Address> DownStrangers(IEnumerable<Member> members, Roster roster)
+    {
+        var strangers = members
+            .Where(m => m.Status is MemberStatus.Joining or MemberStatus.WeaklyUp or MemberStatus.Up && !roster.Lives.Any(l => l.Is(m.UniqueAddress)))
+            .Where(m => cluster.State.Members.Any(now => now.UniqueAddress == m.UniqueAddress && now.Status != MemberStatus.Down))
+            .Select(m => m.Address).ToList();
+        strangers.ForEach(cluster.Down);
+        return strangers;
     }
 
     private bool HasReadIt(Life life, TimeSpan now)

@@ -4,6 +4,7 @@ using ActorCluster.Leases;
 using ActorCluster.Links;
 using ActorCluster.Shards;
 using Akka.Configuration;
+using Akka.Hosting.Logging;
 
 namespace ActorCluster.Hosting;
 
@@ -22,6 +23,7 @@ internal static class AkkaDefaults
             }
             akka {
               actor.provider = cluster
+              loggers = ["{{typeof(LoggerFactoryLogger).AssemblyQualifiedName}}"]
               # Whoever slows the heartbeats is short of CPU, of which a node that idles spends a fifth on waking for this. By default it is Akka's own.
               scheduler.tick-duration = {{Math.Clamp((long)options.Downing.Heartbeat.TotalMilliseconds / 50, 10, 50)}}ms
               remote {

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using System.Text.Json;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -51,6 +52,14 @@ public static class ClusterHost
             catch (Exception cause) when (node?.End is not null || stopped.IsCancellationRequested || (cause is OperationCanceledException && toldToStop.IsCancellationRequested))
             {
                 // The end says more than what broke on the way to it.
+            }
+            catch (Exception broken) when (node is null && broken is InvalidDataException or FormatException)
+            {
+                var where = broken.GetBaseException() is JsonException { LineNumber: { } line } json
+                    ? $" Line {line + 1}: {json.Message.Split(" LineNumber:")[0]}"
+                    : broken.InnerException is { } inner ? $" {inner.Message}" : "";
+                await Console.Error.WriteLineAsync($"{broken.Message}{where} Correct the settings.".ReplaceLineEndings(" ")).ConfigureAwait(false);
+                return ExitCodes.Refused;
             }
             catch (Exception unusable) when (unusable is FileNotFoundException or DirectoryNotFoundException or CryptographicException)
             {

@@ -13,6 +13,7 @@ using ActorCluster.Links;
 using ActorCluster.Nodes;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
+using ActorCluster.Sessions;
 using ActorCluster.Settings;
 using Akka.Actor;
 using Akka.Cluster;
@@ -72,6 +73,15 @@ internal sealed class ClusterNode : INodeView
     public NodeRegions Regions { get; }
 
     public StoreAddress Store { get; }
+
+    /// <summary>Settings that are probably mistakes, with how they were read. Complete once the actor system runs.</summary>
+    public List<string> Doubts { get; } = [];
+
+    /// <summary>Tables of the program's own, to be added before the actor system starts.</summary>
+    public List<Migration> Migrations { get; } = [];
+
+    /// <summary>Null before the database was prepared.</summary>
+    public StoreOrigin? Origin { get; private set; }
 
     public ClusterSecret Secret { get; }
 
@@ -161,6 +171,7 @@ internal sealed class ClusterNode : INodeView
     public async Task StartAsync(ActorSystem system, IDependencyResolver services)
     {
         _system = system;
+        ThreadPoolGuard.Start();
         var log = services.GetService<ILoggerFactory>().CreateLogger<ClusterNode>();
         var host = services.GetService<IHostApplicationLifetime>();
         try
@@ -192,6 +203,10 @@ internal sealed class ClusterNode : INodeView
     {
         foreach (var key in _ignored) log.Ignored(key);
         foreach (var key in Imported.DistinctBy(k => (k.Key, k.Why))) log.Imported(OneLine.Of(key.Key), key.Became.Length > 0 ? key.Became : "nothing", key.Why);
+        if (services.GetService<IConfiguration>() is { } configuration) Doubts.AddRange(MisspelledKeys.Warnings(configuration, Settings.Path, Options));
+        Doubts.ForEach(log.Doubtful);
+        if (system.Settings.Config.GetStringList(AkkaNeighbours.SeedNodes).Count > 0)
+            throw new ClusterStartException($"{AkkaNeighbours.SeedNodes} is set, which can form a second cluster. Remove it: nodes find each other through the database.");
         Duties.AddControllers();
         ControllerExtensions.RefuseUnknown(Settings, ControllerSetups);
         _cluster = Cluster.Get(system);
@@ -202,7 +217,7 @@ internal sealed class ClusterNode : INodeView
         log.Starts(Options.Node.Name, StoreLocation.Describe(Store), _cluster.SelfAddress.ToString());
         await Duties.StartAsync(log, stop).ConfigureAwait(false);
         var former = FormerRoom.All(Store, progress => _waitsFor = progress, log, TimeProvider.System);
-        await StorePreparation.RunAsync(Store, former, waits => Waits(log, waits), new KnownStore(Options.Data, Store), stop).ConfigureAwait(false);
+        Origin = await StorePreparation.RunAsync(Store, former, waits => Waits(log, waits), new KnownStore(Options.Data, Store), Migrations, stop).ConfigureAwait(false);
         Chat.FormerNames = former.Renamed;
         await Duties.PassCheckersAsync(waits => Waits(log, waits), stop).ConfigureAwait(false);
         _waitsFor = null;
@@ -210,7 +225,14 @@ internal sealed class ClusterNode : INodeView
         var life = NewLife(system, services.GetService<ISplitBrainResolver>(), rehearsed, log);
         system.ActorOf(Props.Create(() => new CrashEvidence(life.Suspect, life.Shunned)), "crash-evidence");
         system.ActorOf(Props.Create<RemovalEcho>(), "removal-echo");
-        life.StoreWentBack += Regions.Journal.WentBack;
+        ClientSessions.Serve(system, _fronts);
+        Admission.Serve(system, () =>
+        {
+            life.Wake(); // The asker waits for this node's next heartbeat.
+            return life.Place.ReadAsync();
+        });
+        life.StoreWentBack += log.WentBack;
+        life.StoreWentBack += Chat.StoreWentBack;
         Regions.Journal.IsAway = () => life.StoreFault is not null || Doctor is { IsUnfenced: true };
         StopInOrder(system, life, host);
         Shards = new ShardCensus(system);
@@ -230,7 +252,10 @@ internal sealed class ClusterNode : INodeView
         Doctor = new Doctor(
             system, life, Store, [ChatRoomRegion.TypeName, PresenceRegion.TypeName, ConferenceRegion.TypeName],
             members => SettingsExam.OfAkka(system.Settings.Config, members.Count).Concat(SettingsExam.OfDowning(Options.Downing, Rules.Resolver, members))
-                .Append(Backups?.Failure).Concat(Duties.Warnings).OfType<string>(), log);
+                .Concat(Backups?.Warnings ?? []).Concat(Duties.Warnings).OfType<string>(), log)
+        {
+            Logged = Doubts,
+        };
         await Doctor.StartAsync(Times.ExaminedEvery).ConfigureAwait(false);
         Regions.Keep(system, services, life);
         _isTriedOut = await TryOutAsync(life, host).ConfigureAwait(false);
@@ -314,7 +339,8 @@ internal sealed class ClusterNode : INodeView
         Rules = DowningRules.Of(Options.Downing, own) with { WitnessesSeen = Witnesses.SeenWithin, IsSpared = Options.Downing.Strict ? life => life.Id == Duties.ControllerLife : null };
         var place = MeetingPlace.At(Store, Times);
         var self = ActorCluster.Nodes.Life.Of(_cluster!, Options.Node.Name).With(Options);
-        return new NodeLife(system, place, self, new Joining(system, _cluster!, place, self, Rules.Shared(Options.Downing), Secret.Marks, Options, warm), Rules, Times, log);
+        var joining = new Joining(system, _cluster!, place, self, Rules.Shared(Options.Downing), Secret.Marks, Options, warm, Origin!);
+        return new NodeLife(system, place, self, joining, Rules, Times, log) { AdmitsOnlyRegistered = true };
     }
 
     private void StopInOrder(ActorSystem system, NodeLife life, IHostApplicationLifetime? host)
@@ -333,7 +359,7 @@ internal sealed class ClusterNode : INodeView
             if (Controllers is { } controllers) await controllers.DisposeAsync().ConfigureAwait(false);
             await Chat.DisposeAsync().ConfigureAwait(false);
             await life.DisposeAsync().ConfigureAwait(false);
-            await Regions.EndAsync().ConfigureAwait(false);
+            Regions.End();
             await Duties.EndAsync().ConfigureAwait(false);
             return Akka.Done.Instance;
         });

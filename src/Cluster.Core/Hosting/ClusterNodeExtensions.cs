@@ -31,11 +31,13 @@ public static class ClusterNodeExtensions
         defaults?.Invoke(options);
         var imported = NodeImport.Read(options, section);
         var unfit = ClusterOptionsBinder.Bind(options, imported.Settings);
-        var (unread, ignored) = ClusterOptionsBinder.Bind(options, section);
+        var (unread, ignored, doubts) = ClusterOptionsBinder.Bind(options, section);
         if (imported.Hosts.Count > 0) options.Node.Name = imported.Settings["Cluster:Node:Name"]; // As the list of hosts spells it.
+        options.Node.IsListed = imported.Settings.GetValueOrDefault("Cluster:Node:Clients") == options.Node.Clients;
         string[] faults = [.. unfit, .. unread, .. NodeImport.Faults(imported, options), .. ClusterOptionsValidator.Faults(options)];
         if (faults.Length > 0) throw new ClusterStartException(string.Join('\n', faults));
         var node = ClusterNode.Add(akka, new ClusterNode(options, ignored) { Settings = section, Imported = imported.Keys });
+        node.Doubts.AddRange([.. doubts, .. imported.Warnings, .. AkkaNeighbours.Settle(akka)]);
         if (options.Backup.Folder.Length > 0)
         {
             var backups = node.Backups = new BackupController(node.Store, options.Backup, TimeProvider.System);

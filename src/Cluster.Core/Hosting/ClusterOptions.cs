@@ -108,6 +108,9 @@ public sealed class NodeOptions
     /// <summary>It announces no address of a local network, for clients or media, and comes last for controllers.</summary>
     public bool DisableLan { get; set; }
 
+    /// <summary>An imported file lists <see cref="Clients"/> as an address for clients, so it is announced even if it is one of a local network.</summary>
+    internal bool IsListed { get; set; }
+
     /// <summary>Roles of the node's actor system, separated by commas.</summary>
     public string Roles { get; set; } = "";
 
@@ -128,8 +131,8 @@ public sealed class StoreOptions
     /// <summary>SQLite file, for nodes on one machine.</summary>
     public string Sqlite { get; set; } = "";
 
-    /// <summary>Connection string of a PostgreSQL database, for nodes on several machines: <c>Host=db1;Username=chat;Password=...;Database=chat</c>. Its <c>Search Path</c> names the schema,
-    /// <c>actorcluster</c> by default.</summary>
+    /// <summary>Connection string of a PostgreSQL database, for nodes on several machines: <c>Host=db1;Username=chat;Password=...;Database=chat</c>, or libpq's
+    /// <c>postgres://chat:...@db1/chat</c>. Its <c>Search Path</c> names the schema, <c>actorcluster</c> by default.</summary>
     public string Postgres { get; set; } = "";
 
     /// <inheritdoc cref="Persistence.StoreAddress.Reach" />
@@ -169,7 +172,7 @@ public sealed class LimitOptions
 /// <summary>How long rooms keep their history. Messages of the last 24 hours stay in any case.</summary>
 public sealed class RetentionOptions
 {
-    /// <summary>Age of a room's history, 2 days to 100 years; zero to keep it at any age.</summary>
+    /// <summary>No read returns older events, and they are deleted with their files. 2 days to 100 years; zero keeps them at any age.</summary>
     public TimeSpan JournalAge { get; set; } = TimeSpan.FromDays(365);
 
     /// <summary>Most events of one room, 10,000 or more; zero to keep any number.</summary>

@@ -1,6 +1,5 @@
 using System.Collections;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Reflection;
 using Microsoft.Extensions.Configuration;
 
@@ -10,16 +9,20 @@ namespace ActorCluster.Hosting;
 /// <remarks>The framework's binder throws at the first of them and names neither the whole key nor what would be right.</remarks>
 internal sealed class ClusterOptionsBinder
 {
+    /// <summary>Settings that hold a list as one text, separated by commas. They may also be given as an array.</summary>
+    private static readonly string[] s_lists = ["Hosts", "Origins", "Roles", "Prefer", "To", "Events", "Witnesses", "Links", "Secret"];
+
+    private readonly ImmutableArray<string>.Builder _warnings = ImmutableArray.CreateBuilder<string>();
     private readonly ImmutableArray<string>.Builder _faults = ImmutableArray.CreateBuilder<string>();
     private readonly ImmutableArray<string>.Builder _ignored = ImmutableArray.CreateBuilder<string>();
 
     private ClusterOptionsBinder(object options, IConfigurationSection section) => Bind(options, section, "");
 
-    /// <summary>Binds, and says what could not be taken and which keys of the former engine were passed over.</summary>
-    public static (ImmutableArray<string> Faults, ImmutableArray<string> Ignored) Bind(object options, IConfigurationSection section)
+    /// <summary>Binds, and says what could not be taken, which keys of the former engine were passed over, and what is probably a mistake.</summary>
+    public static (ImmutableArray<string> Faults, ImmutableArray<string> Ignored, ImmutableArray<string> Warnings) Bind(object options, IConfigurationSection section)
     {
         var binder = new ClusterOptionsBinder(options, section);
-        return (binder._faults.ToImmutable(), binder._ignored.ToImmutable());
+        return (binder._faults.ToImmutable(), binder._ignored.ToImmutable(), binder._warnings.ToImmutable());
     }
 
     /// <summary>The same for whole keys, as <c>Cluster:Node:Name</c>.</summary>
@@ -39,6 +42,10 @@ internal sealed class ClusterOptionsBinder
             if (FormerSettings.Has(key))
             {
                 _ignored.Add(child.Path);
+            }
+            else if (SecretFiles.SettingOf(child.Key) is { } name && settings.Find(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } secret)
+            {
+                if (FromFile(child, section.GetSection(name)) is { } content) secret.SetValue(target, content);
             }
             else if (settings.Find(p => p.Name.Equals(child.Key, StringComparison.OrdinalIgnoreCase)) is not { } setting)
             {
@@ -66,12 +73,15 @@ internal sealed class ClusterOptionsBinder
         {
             return Fault($"{section.Path} is '{section.Value}', which would be days; for so many hours give {hours / 24}.{hours % 24:00}:00:00.");
         }
-        if (!IsSection(type))
+        if (type == typeof(string) && children.Count > 0 && s_lists.Contains(section.Key, StringComparer.OrdinalIgnoreCase) && children.TrueForAll(IsEntry))
         {
-            return children.Count > 0
-                ? Fault($"{section.Path} is a section here; give it one value, of the kind {Kind(type)}.")
-                : Read(type, (section.Value ?? "").Trim()) ?? Fault($"{section.Path} is '{section.Value}'; give {Kind(type)}.");
+            // A single value can only come from a later source than the array, such as the command line.
+            return string.IsNullOrWhiteSpace(section.Value) ? string.Join(',', children.Select(entry => entry.Value!.Trim())) : Value(type, section);
         }
+
+        if (!IsSection(type))
+            return children.Count > 0 ? Fault($"{section.Path} is a section here; give it one value, of the kind {TypedValues.Expected(type)}.") : Value(type, section);
+
         present ??= Activator.CreateInstance(type)!;
         if (section.Value is { Length: > 0 } && children.Count == 0)
             return Fault($"{section.Path} has a value, but is a section: set the keys below it, for example {section.Path}:{(present is IDictionary ? "NAME" : Example(type))}.");
@@ -87,6 +97,42 @@ internal sealed class ClusterOptionsBinder
         return present;
     }
 
+    private static bool IsEntry(IConfigurationSection child) => child.Value is not null && child.Key.All(char.IsAsciiDigit);
+
+    private object? Value(Type type, IConfigurationSection section)
+    {
+        var text = (section.Value ?? "").Trim();
+        switch (TypedValues.Read(type, text))
+        {
+            case null:
+                return Fault($"{section.Path} is '{section.Value}'; give {TypedValues.Expected(type)}.");
+            case TimeSpan time when TypedValues.Surprise(text, time) is { } read:
+                _warnings.Add($"{section.Path} is '{text}', which is read as {read}. Write it with a unit, such as 30s, 2 min, 48h or 30 days.");
+                return time;
+            case string when section.Key.ToUpperInvariant() is "HOSTS" or "PREFER" or "ORIGINS":
+                return string.Join(',', text.Split([';', ' '], StringSplitOptions.RemoveEmptyEntries)).Replace(",,", ",", StringComparison.Ordinal);
+            case string when SecretFiles.IsSecret(section.Key) && Path.IsPathRooted(text) && File.Exists(text):
+                _warnings.Add($"{section.Path} is the path of a file, and that path itself is used as the value. To use the file's content, give it as {section.Path}File.");
+                return text;
+            case var value:
+                return value;
+        }
+    }
+
+    private object? FromFile(IConfigurationSection file, IConfigurationSection value)
+    {
+        if (string.IsNullOrWhiteSpace(file.Value)) return null;
+        if (!string.IsNullOrWhiteSpace(value.Value)) return Fault($"{value.Path} and {file.Path} are both set. Remove one.");
+        try
+        {
+            return SecretFiles.Read(file.Path, file.Value.Trim());
+        }
+        catch (ClusterStartException unread)
+        {
+            return Fault(unread.Message);
+        }
+    }
+
     private object? Fault(string text)
     {
         _faults.Add(text);
@@ -96,22 +142,4 @@ internal sealed class ClusterOptionsBinder
     private static bool IsSection(Type type) => type.IsClass && type != typeof(string);
 
     private static string Example(Type section) => section.GetProperties().First(p => p.CanWrite).Name;
-
-    /// <summary>The value of that type that a text stands for; null when it stands for none.</summary>
-    private static object? Read(Type type, string value)
-    {
-        if (type == typeof(string)) return value;
-        // A number is no name of a choice, though the converter would take it for one.
-        if (type.IsEnum) return Array.Find(Enum.GetNames(type), n => n.Equals(string.Concat(value.Split('-', '_', ' ')), StringComparison.OrdinalIgnoreCase)) is { } name ? Enum.Parse(type, name) : null;
-        try { return TypeDescriptor.GetConverter(type).ConvertFromInvariantString(value); }
-        catch (Exception cause) when (cause is FormatException or OverflowException or ArgumentException or NotSupportedException) { return null; }
-    }
-
-    private static string Kind(Type type) =>
-        type == typeof(bool) ? "true or false"
-        : type == typeof(TimeSpan) ? "a time as [days.]hours:minutes:seconds, for example 00:00:05"
-        : type == typeof(int) || type == typeof(long) ? "a whole number"
-        : type == typeof(double) ? "a number, for example 1.5"
-        : type.IsEnum ? string.Join(" or ", Enum.GetNames(type))
-        : "a text";
 }

@@ -26,7 +26,9 @@ internal static class ClusterOptionsValidator
         var node = options.Node;
         if (!PlainName.Is(node.Name))
             yield return $"Cluster:Node:Name is '{node.Name}'; {PlainName.Mend}.";
-        if (node.DisableLan && options.Media.IsOn && (options.Media.PublicAddress.Length == 0 || LanAddress.Is(options.Media.PublicAddress)))
+        // Where clients are sent to its LAN address they are in that network, and so its media reach them.
+        var servesLan = node.IsListed && Uri.TryCreate(node.Clients, UriKind.Absolute, out var url) && (LanAddress.Is(url.IdnHost) || url.HostNameType == UriHostNameType.Dns);
+        if (node.DisableLan && !servesLan && options.Media.IsOn && (options.Media.PublicAddress.Length == 0 || LanAddress.Is(options.Media.PublicAddress)))
             yield return $"Cluster:Media:PublicAddress is '{options.Media.PublicAddress}', so media would announce a LAN address; give a public one, or set Cluster:Node:DisableLan to false.";
         if (!NodeLink.TryParse(node.Link, out var link))
             yield return $"Cluster:Node:Link is '{node.Link}'; give host:port, for example 10.0.0.1:8091.";

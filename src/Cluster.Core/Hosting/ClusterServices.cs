@@ -8,10 +8,10 @@ using ActorCluster.Nodes;
 using ActorCluster.Operating;
 using ActorCluster.Placement;
 using ActorCluster.Presence;
+using ActorCluster.Sessions;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Hosting;
@@ -20,10 +20,11 @@ namespace ActorCluster.Hosting;
 public static class ClusterServices
 {
     /// <summary>
-    /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>, <see cref="IJobs"/> and <see cref="IDrains"/> for the node that <c>AddAkka</c> makes with <see cref="ClusterNodeExtensions.WithClusterNode"/>. The gateway's
+    /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>, <see cref="IJobs"/>,
+    /// <see cref="IClientSessions"/> and <see cref="IDrains"/> for the node that <c>AddAkka</c> makes with <see cref="ClusterNodeExtensions.WithClusterNode"/>. The gateway's
     /// <c>AddClusterGateway</c> does it too.
     /// </summary>
-    /// <remarks>The host then starts its services side by side, so that health checks are answered while the node still waits for the store or for others.</remarks>
+    /// <remarks>The host then starts its web server before the actor system, so that health checks are answered while the node still waits for the store or for others.</remarks>
     public static IServiceCollection AddClusterServices(this IServiceCollection services)
     {
         if (services.Any(s => s.ServiceType == typeof(ClusterNode))) return services;
@@ -37,6 +38,7 @@ public static class ClusterServices
         services.AddSingleton<IPresence, PresenceClient>();
         services.AddSingleton<IControllers, ControllerClient>();
         services.AddSingleton<IDrains>(provider => new Drains(provider.GetRequiredService<ClusterNode>(), TimeProvider.System));
+        services.AddSingleton<IClientSessions, ClientSessions>();
         services.AddSingleton<IJobs, JobClient>();
         services.AddSingleton<Audit>().AddSingleton<Actions>().TryAddSingleton<IOperator, Operator>();
         services.AddSingleton(provider => provider.GetRequiredService<ClusterNode>().Duties.Meters);
@@ -49,8 +51,8 @@ public static class ClusterServices
         });
         services.AddSingleton<IConferencePlacement, ConferencePlacement>();
         services.AddSingleton<IMediaCalls>(provider => new MediaCaller(provider.GetRequiredService<ClusterNode>(), provider.GetRequiredService<IChatHost>(), TimeProvider.System));
-        services.AddHostedService<ClientsFirst>();
-        services.Configure<HostOptions>(host => host.ServicesStartConcurrently = true);
+        services.AddHostedService<NodeLifecycle>();
+        services.AddHostedService<WebServerFirst>();
         return services;
     }
 
@@ -60,19 +62,16 @@ public static class ClusterServices
         return new JanusMediaServer(options.Media, Path.Combine(options.Data, options.Node.Name), provider.GetRequiredService<ILoggerFactory>().CreateLogger<IMediaServer>());
     }
 
-    /// <summary>Sends clients elsewhere before the web server waits for their connections to end.</summary>
-    private sealed class ClientsFirst(ClusterNode node) : IHostedLifecycleService
+    private sealed class NodeLifecycle(ClusterNode node, AkkaConfigurationBuilder akka) : HostLifecycle
     {
-        public Task StoppingAsync(CancellationToken cancellationToken) => node.StopServingAsync();
+        /// <summary>The application has added all that it wants to the actor system, which does not exist yet.</summary>
+        public override Task StartingAsync(CancellationToken cancellationToken)
+        {
+            node.Doubts.AddRange(AkkaNeighbours.Settle(akka));
+            return Task.CompletedTask;
+        }
 
-        public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+        /// <summary>Sends clients elsewhere before the web server waits for their connections to end.</summary>
+        public override Task StoppingAsync(CancellationToken cancellationToken) => node.StopServingAsync();
     }
 }

@@ -32,7 +32,7 @@ public static class ControllerExtensions
     {
         var options = new ControllerOptions();
         configure?.Invoke(options);
-        var (unread, _) = ClusterOptionsBinder.Bind(options, node.Settings.GetSection($"{Section}:{name}"));
+        var unread = ClusterOptionsBinder.Bind(options, node.Settings.GetSection($"{Section}:{name}")).Faults;
         if (unread.AddRange(ControllerNames.Faults(name, options, node.ControllerSetups.Select(s => s.Plan.Name))) is { Length: > 0 } faults) throw new ClusterStartException(string.Join('\n', faults));
         node.ControllerSetups = node.ControllerSetups.Add(new ControllerSetup(new ControllerPlan(name, options.HostList, options.Mode) { AlwaysFailsOver = alwaysFailsOver }, make, isUnfit));
     }

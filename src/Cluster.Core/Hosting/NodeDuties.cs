@@ -1,5 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Controller;
+using ActorCluster.Diagnosis;
 using ActorCluster.Events;
 using ActorCluster.Hooks;
 using ActorCluster.Jobs;
@@ -68,7 +69,7 @@ internal sealed class NodeDuties : IController
     public IEnumerable<string?> Warnings =>
     [
         .. _checkers.Warnings, .. _notifier?.Warnings ?? [], .. _scheduler?.Warnings ?? [], .. _node.Controllers?.Warnings ?? [], .. Detours?.Warnings ?? [],
-        _hooks?.Warning, _worker?.Warning, _node.Life?.Roster.Live.Refusal(isAnybodyIn: true),
+        _node.Origin?.Warning, _hooks?.Warning, _worker?.Warning, _node.Life?.Roster.Live.Refusal(isAnybodyIn: true),
     ];
 
     /// <summary>Behind the program's own.</summary>
@@ -113,6 +114,7 @@ internal sealed class NodeDuties : IController
         var intake = new JobIntake(_ledger, () => life.Roster, JobKinds.Keys, () => _worker?.Wake());
         _whileAlive.Start(intake.RunAsync, log);
         _whileAlive.Start(Chronicle.RunAsync, log);
+        if (_node.Origin is { } origin && origin.Here != origin.Before) Chronicle.Note(db => origin.WriteAsync(db, _node.Store));
         _intake.SetResult(intake);
 
         LiveSettings Brought(LiveSettings settings) => settings.Joined(life.Roster.Cluster, life.Self.Name, own);
@@ -122,6 +124,8 @@ internal sealed class NodeDuties : IController
     public void Serve(NodeLife life, IServiceProvider services, Action<string> leave, ILogger log)
     {
         _whileServing.Start(stop => _checkers.RunAsync(life, new Drains(_node, TimeProvider.System), leave, stop), log);
+        _whileServing.Start(stop => _node.Regions.ExpireAsync(life, log, stop), log);
+        _whileServing.Start(new WriteWatch(JournalStore.Of(_node.System!), life.Self.Name, log).RunAsync, log);
         if (_notifier is not null) _whileServing.Start(stop => _notifier.WatchStoreAsync(life, IsFirstToTell, Chronicle, stop), log);
         if (JobKinds.Count > 0) _whileServing.Start((_worker = new JobWorker(life, _ledger, JobKinds, () => ControllerLife, services, Meters)).RunAsync, log);
         Meters.Show("node.serving", "node", "1 while this node is a member and has the store.", () => _node.State == HostState.Serving ? 1 : 0);

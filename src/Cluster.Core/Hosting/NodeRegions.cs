@@ -3,6 +3,7 @@ using ActorCluster.Conferences;
 using ActorCluster.Media;
 using ActorCluster.Media.Janus;
 using ActorCluster.Nodes;
+using ActorCluster.Persistence;
 using ActorCluster.Placement;
 using ActorCluster.Presence;
 using ActorCluster.Shards;
@@ -22,7 +23,7 @@ internal sealed class NodeRegions
 
     public NodeRegions(ClusterNode node)
     {
-        (_node, Journal, _presence) = (node, new RoomJournal(node.Store), new PresenceStore(node.Store));
+        (_node, Journal, _presence) = (node, new RoomJournal(node.Store, node.Options.Retention.JournalAge), new PresenceStore(node.Store));
         _settings = new ChatRoomSettings
         {
             AskTimeout = node.Options.Limits.AskTimeout,
@@ -82,6 +83,31 @@ internal sealed class NodeRegions
         });
     }
 
+    /// <summary>Applies <c>Retention:JournalAge</c> to the rooms that this node hosts. Together the members make about one pass an hour.</summary>
+    public async Task ExpireAsync(NodeLife life, ILogger log, CancellationToken stop)
+    {
+        if (_settings.JournalAge == TimeSpan.Zero || !(HasChatRooms || HasConferences)) return;
+        var soon = _node.Times.ExpiresAfter;
+        var expiry = new RoomExpiry(JournalStore.Of(_node.System!), _settings.JournalAge, soon, TimeProvider.System);
+        for (var pause = soon; ;)
+        {
+            await Task.Delay(pause, stop).ConfigureAwait(false);
+            pause = soon;
+            if (Journal.IsAway()) continue;
+            try
+            {
+                var pass = await expiry.PassAsync(room => ConferenceKey.Is(room) ? HasConferences : HasChatRooms, stop).ConfigureAwait(false);
+                if (pass.Rooms > 0) log.Expired(pass.Events, pass.Rooms);
+                while (pass.Rooms > 0 && await Journal.Files.TidyAsync().ConfigureAwait(false) == FileStore.OverdueMax) stop.ThrowIfCancellationRequested();
+                if (!pass.IsUnfinished) pause = TimeSpan.FromHours(Math.Max(1, life.Roster.In.Count()));
+            }
+            catch (Exception cause) when (cause is HostException || StoreErrors.IsOfTheStore(cause))
+            {
+                // The node reports that the database fails; the next pass goes on where this one stopped.
+            }
+        }
+    }
+
     /// <exception cref="HostException">One does not answer.</exception>
     public async Task CallEachAsync()
     {
@@ -94,9 +120,5 @@ internal sealed class NodeRegions
     public Task StopServingAsync() => _media?.LeaveAsync() ?? Task.CompletedTask;
 
     /// <summary>The life has ended.</summary>
-    public async Task EndAsync()
-    {
-        await Journal.DisposeAsync().ConfigureAwait(false);
-        await _presence.DisposeAsync().ConfigureAwait(false);
-    }
+    public void End() => Journal.Dispose();
 }

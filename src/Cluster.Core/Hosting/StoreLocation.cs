@@ -2,47 +2,51 @@ using System.Data.Common;
 using System.Text.RegularExpressions;
 using ActorCluster.Persistence;
 using Microsoft.Data.Sqlite;
-using Npgsql;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Reads <see cref="StoreOptions"/>.</summary>
+/// <summary>Reads <see cref="StoreOptions"/>. No message quotes a connection string.</summary>
 internal static partial class StoreLocation
 {
     private const string DefaultSchema = "actorcluster";
-    private const string Form = "Host=...;Username=...;Password=...;Database=...";
+    private const string Form = "Host=...;Username=...;Password=...;Database=... or postgres://user:password@host/database";
 
-    /// <summary>What is wrong with the one that is set, in words that mend it; null when nothing is.</summary>
+    /// <summary>What is wrong with the one that is set, and its fix; null when nothing is.</summary>
     public static string? Fault(StoreOptions store)
     {
         if (store.Postgres.Length == 0)
         {
-            return store.Sqlite.Contains("Host=", StringComparison.OrdinalIgnoreCase) || store.Sqlite.Contains("Password=", StringComparison.OrdinalIgnoreCase)
+            return PostgresText.IsUrl(store.Sqlite) || OfAServer().IsMatch(store.Sqlite)
                 ? "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres."
                 : null;
         }
+
         try
         {
-            var text = new NpgsqlConnectionStringBuilder(store.Postgres);
-            if (string.IsNullOrEmpty(text.Host)) return $"Cluster:Store:Postgres: the connection string names no Host. Give {Form}";
-            if (text.SearchPath is { Length: > 0 } schema && !SchemaName().IsMatch(schema)) return $"Cluster:Store:Postgres: Search Path is '{schema}'; give 1 to 63 characters of a-z, 0-9 and '_', no digit first.";
-            return null;
+            return PostgresText.Parse(store.Postgres).SearchPath is { Length: > 0 } schema && !SchemaName().IsMatch(schema)
+                ? "Cluster:Store:Postgres: Search Path names no single schema; give 1 to 63 characters of a-z, 0-9 and '_', no digit first."
+                : null;
         }
-        catch (Exception e) when (e is ArgumentException or FormatException or InvalidCastException or OverflowException)
+        catch (Exception unread) when (unread is FormatException or RegexMatchTimeoutException)
         {
-            return $"Cluster:Store:Postgres: the connection string cannot be read: {e.Message.TrimEnd('.')}. Give {Form}";
+            return $"Cluster:Store:Postgres: the connection string cannot be read: {(unread is FormatException ? unread.Message : "it is too long")}. Give {Form}";
         }
     }
 
     public static StoreAddress Of(StoreOptions store)
     {
-        if (store.Postgres.Length == 0) return new StoreAddress(false, new SqliteConnectionStringBuilder { DataSource = Path.GetFullPath(store.Sqlite) }.ConnectionString, "");
-        var text = new NpgsqlConnectionStringBuilder(store.Postgres);
+        if (store.Postgres.Length == 0) return OfFile(FileOf(store.Sqlite));
+        var text = PostgresText.Parse(store.Postgres);
         var schema = text.SearchPath is { Length: > 0 } named ? named : DefaultSchema;
         text.SearchPath = schema;
         if (text.Host!.Contains(',', StringComparison.Ordinal)) text.TargetSessionAttributes ??= "read-write"; // A standby answers too, and takes no writes.
         return new StoreAddress(true, text.ConnectionString, schema);
     }
+
+    public static StoreAddress OfFile(string path) => new(false, new SqliteConnectionStringBuilder { DataSource = Path.GetFullPath(path) }.ConnectionString, "");
+
+    /// <summary>The file that a path, or a connection string such as <c>Data Source=chat.db</c>, names. A file that is called like the whole text stays in use.</summary>
+    public static string FileOf(string text) => DataSource().Match(text) is { Success: true } source && !File.Exists(text) ? source.Groups[1].Value : text;
 
     /// <summary>Kind and place, without passwords.</summary>
     public static string Describe(StoreAddress store)
@@ -53,4 +57,10 @@ internal static partial class StoreLocation
 
     [GeneratedRegex("^[a-z_][a-z0-9_]{0,62}\\z")]
     private static partial Regex SchemaName();
+
+    [GeneratedRegex(@"(host|password|^server|\bpwd)\s*=", RegexOptions.IgnoreCase)]
+    private static partial Regex OfAServer();
+
+    [GeneratedRegex("""^(?:Data ?Source|Filename)\s*=\s*["']?([^;"']+?)["']?\s*(?:;|$)""", RegexOptions.IgnoreCase)]
+    private static partial Regex DataSource();
 }

@@ -9,6 +9,9 @@ internal sealed class CamServer(Imported imported)
     private const string HostsKey = "cam.clusterhosts";
     private const int UsualPort = 8080;
 
+    private static readonly string[] s_keys =
+        ["cam.clusterHosts", "cam.clusterHostsDesc", "cam.serverDatePath", "cam.enabledSingleProcessingHost", "cam.disableLANNetwork"];
+
     private List<ImportedHost> _hosts = [];
 
     public void Take(IReadOnlyList<ForeignKey> keys)
@@ -34,6 +37,12 @@ internal sealed class CamServer(Imported imported)
                 break;
             case "cam.clusterhostsdesc":
                 var words = key.Value.TrimEnd(';', '；', ' ').Split([';', '；'], StringSplitOptions.TrimEntries);
+                if (words.Length == 1 && _hosts.Count > 1)
+                {
+                    imported.Add(key, $"it is one text for {_hosts.Count} hosts, so it labels none; separate their labels by semicolons");
+                    break;
+                }
+
                 imported.Add(
                     key, "for clients and the control centre" + (words.Length == _hosts.Count ? "" : $"; it has {words.Length} for {_hosts.Count} hosts, taken in their order"),
                     [.. _hosts.Zip(words, (host, word) => ($"Descriptions:{host.Name}", (object?)word))]);
@@ -51,6 +60,10 @@ internal sealed class CamServer(Imported imported)
                 break;
             case "cam.disablelannetwork":
                 imported.Add(key, "such a node announces no LAN address, and comes last for controllers", ("Node:DisableLan", key.Flag));
+                break;
+            case var word when Array.Find(s_keys, known => IsNear(word, known.ToLowerInvariant())) is { } near:
+                imported.Pass(key, $"no key of CAMServer; {near} is");
+                imported.Warnings.Add($"{key.Place}: {key.Name} is ignored. The key is called {near}.");
                 break;
             default:
                 imported.Pass(key, "none of CAMServer's keys for a cluster");
@@ -79,6 +92,14 @@ internal sealed class CamServer(Imported imported)
         return text.All(char.IsAscii) && Uri.TryCreate(text, UriKind.Absolute, out var url) && url is { Scheme: "http" or "https", UserInfo: "", Port: > 0 }
             ? url
             : throw key.Fault($"has '{entry}'; give host:port, separated by semicolons");
+    }
+
+    /// <summary>Whether two keys differ in one place, by two characters at most.</summary>
+    private static bool IsNear(string one, string other)
+    {
+        var start = one.AsSpan().CommonPrefixLength(other);
+        var end = one[start..].Reverse().Zip(other[start..].Reverse()).TakeWhile(pair => pair.Item1 == pair.Item2).Count();
+        return Math.Max(one.Length, other.Length) - start - end <= 2;
     }
 
     private static string Names(IEnumerable<ImportedHost> hosts) => string.Join(',', hosts.Select(h => h.Name));

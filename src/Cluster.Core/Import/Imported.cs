@@ -13,14 +13,18 @@ internal sealed record ImportedKey(string Key, string Value, string Became, stri
 /// <param name="Own">Settings for that node alone.</param>
 internal sealed record ImportedHost(string Name, string Machine, Dictionary<string, string> Own)
 {
+    /// <summary>What the file calls it, where that cannot be a node's name; else the name.</summary>
+    public string Called { get; init; } = Name;
+
     public bool IsLoopback => Machine.Equals("localhost", StringComparison.OrdinalIgnoreCase) || (IPAddress.TryParse(Machine, out var at) && IPAddress.IsLoopback(at));
 
     /// <summary>People write a machine with its domain and without.</summary>
     public static ImportedHost? Find(IReadOnlyList<ImportedHost> hosts, string name)
     {
-        return Only(h => Same(h.Name, name.Replace(':', '-'))) ?? Only(h => Same(h.Machine, Bare(name))) ?? Only(h => Same(Short(h.Machine), Bare(name)) || Same(h.Machine, Short(name)));
+        return Only(h => Same(Composed(h.Called), Composed(name))) ?? Only(h => Same(h.Name, name.Replace(':', '-'))) ?? Only(h => Same(h.Machine, Bare(name))) ?? Only(h => Same(Short(h.Machine), Bare(name)) || Same(h.Machine, Short(name)));
 
         ImportedHost? Only(Func<ImportedHost, bool> fits) => hosts.Where(fits).DistinctBy(h => h.Name).ToList() is [var one] ? one : null;
+        static string Composed(string text) => ChatRooms.ChatNames.TryForm(text) ?? text;
         static bool Same(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
         static string Bare(string host) => NodeLink.TryParse(host, out var link) ? link.Host : host;
         static string Short(string host) => IPAddress.TryParse(Bare(host), out _) ? Bare(host) : Bare(host).Split('.')[0];
@@ -37,6 +41,9 @@ internal sealed class Imported
     public List<ImportedKey> Keys { get; } = [];
 
     public List<ImportedHost> Hosts { get; } = [];
+
+    /// <summary>Entries that were probably meant otherwise.</summary>
+    public List<string> Warnings { get; } = [];
 
     /// <summary>Which of the hosts the files are of; null where they do not say.</summary>
     public string? Node { get; set; }
@@ -61,10 +68,16 @@ internal sealed class Imported
     {
         if (Hosts.Count == 0) return;
         var host = names.Select(name => ImportedHost.Find(Hosts, name)).FirstOrDefault(h => h is not null) ?? throw new ClusterStartException(
-            $"This node, '{names[0]}', is none of the imported hosts: {string.Join(", ", Hosts.Select(h => h.Name))}. Set Cluster:Node:Name to one of them, or add it to the file.");
+            $"This node, '{names[0]}', is none of the imported hosts: {string.Join(", ", Hosts.Select(h => h.Called))}. Set Cluster:Node:Name to one of them, or add it to the file.");
         Settings["Cluster:Node:Name"] = host.Name;
         foreach (var (key, value) in Hosts.Where(h => h.Name == host.Name).SelectMany(h => h.Own)) Settings[$"Cluster:{key}"] = value;
     }
+
+    /// <summary>Why a node on this machine cannot use the imported backup folder; null if it can, or if it has another one.</summary>
+    public string? FolderFault(string folder) =>
+        Settings.GetValueOrDefault("Cluster:Backup:Folder") == folder && !OperatingSystem.IsWindows() && folder is ['\\', ..] or [_, ':', ..]
+            ? $"cam.serverDatePath is '{folder}', a path of Windows. Set Cluster:Backup:Folder to where this machine has that folder."
+            : null;
 
     /// <summary>Notes what an entry became. A setting without a value is named only: each host has its own.</summary>
     public void Add(ForeignKey key, string why, params IReadOnlyList<(string Key, object? Value)> became)

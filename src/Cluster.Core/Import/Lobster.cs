@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.RegularExpressions;
 using ActorCluster.Downing;
 using ActorCluster.Events;
@@ -66,8 +68,8 @@ internal sealed class Lobster(Imported imported)
                 imported.Add(key, "sent through this machine's mail server, or Cluster:Notify:Mail:Server", ("Notify:Mail:To", string.Join(',', _receivers)));
                 break;
             case "id" or "factoryid" when !key.IsNested:
-                imported.Node = Node.Plain(key.Value);
-                imported.Add(key, "which of the nodes this one is", ("Node:Name", imported.Node));
+                imported.Node = key.Value;
+                imported.Add(key, "which of the nodes this one is", [("Node:Name", Node.Plain(key.Value)), .. Node.Described(key.Value)]);
                 break;
             case "port" or "heartbeat" or "maxpingretry" or "timeout":
                 imported.Add(key, "not read: where it is for fail-over, as before Lobster 4.6, set Cluster:Node:Link and the times of Cluster:Downing");
@@ -101,8 +103,11 @@ internal sealed class Lobster(Imported imported)
         foreach (var node in nodes)
         {
             var link = node.Host.Contains(':', StringComparison.Ordinal) ? $"[{node.Host.Trim('[', ']')}]:{node.Port}" : $"{node.Host}:{node.Port}";
-            imported.Hosts.Add(new ImportedHost(node.Name, node.Host, new() { ["Node:Link"] = link, ["Node:Mode"] = $"{(node.IsMaster ? NodeMode.Controller : NodeMode.Worker)}" }));
-            imported.Add(node.Key, why, became);
+            imported.Hosts.Add(new ImportedHost(node.Name, node.Host, new() { ["Node:Link"] = link, ["Node:Mode"] = $"{(node.IsMaster ? NodeMode.Controller : NodeMode.Worker)}" })
+            {
+                Called = node.Key.Values[0],
+            });
+            imported.Add(node.Key, why, [.. became, .. Node.Described(node.Key.Values[0])]);
         }
     }
 
@@ -122,8 +127,15 @@ internal sealed class Lobster(Imported imported)
             return new(key, Plain(name), host, given[0], TimeSpan.FromMilliseconds(given[1]), TimeSpan.FromMilliseconds(given[2]), given[3], isMaster);
         }
 
-        /// <summary>Lobster lets names have spaces and umlauts.</summary>
-        public static string Plain(string name) => string.Concat(name.Select(c => c == ' ' || !char.IsAscii(c) ? '_' : c));
+        /// <summary>Lobster lets names have spaces and any letters. Stored rows and settings go by this form, so it never changes for a name that has one.</summary>
+        public static string Plain(string name)
+        {
+            var plain = string.Concat(name.Select(c => c == ' ' || !char.IsAscii(c) ? '_' : c));
+            return plain is ['_', ..] && !char.IsAscii(name[0]) ? $"node-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)), 0, 4)}" : plain;
+        }
+
+        /// <summary>Shows a node under its own name, where that is not its plain one.</summary>
+        public static IEnumerable<(string, object?)> Described(string name) => Plain(name) == name ? [] : [($"Descriptions:{Plain(name)}", name)];
 
         /// <summary>Where a value with a name belongs among the arguments: "hostName" is the host, "messagePort" the last.</summary>
         private static int PlaceOf(string label) => Array.FindLastIndex(["name", "host|address", "retr", "timeout", "interval|heartbeat$", "port", "role", "message"], word => Regex.IsMatch(label, word, RegexOptions.IgnoreCase));

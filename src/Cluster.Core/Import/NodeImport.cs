@@ -24,8 +24,7 @@ internal static class NodeImport
     {
         if (imported.HasSeveralMachines && options.Store.Postgres.Length == 0)
             yield return $"Cluster:Store:Postgres is missing: the imported hosts ({options.Hosts}) are several machines, which cannot share a file. Give the connection string of a database that all reach.";
-        if (imported.Settings.GetValueOrDefault("Cluster:Backup:Folder") == options.Backup.Folder && !OperatingSystem.IsWindows() && options.Backup.Folder is ['\\', ..] or [_, ':', ..])
-            yield return $"cam.serverDatePath is '{options.Backup.Folder}', a path of Windows. Set Cluster:Backup:Folder to where this machine has that folder.";
+        if (imported.FolderFault(options.Backup.Folder) is { } fault) yield return fault;
     }
 
     private static IEnumerable<string> OwnAddresses() => NetworkInterface.GetAllNetworkInterfaces().SelectMany(n => n.GetIPProperties().UnicastAddresses).Select(a => $"{a.Address}");

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
 using ActorCluster.Persistence;
 using ActorCluster.Standalone;
 using Akka.Actor;
@@ -150,7 +149,7 @@ internal sealed class LeaseKeeper
         {
             PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } refusal when cause is not ClusterStartException =>
                 $"{refusal.MessageText}. GRANT USAGE ON SCHEMA {_store.Schema}, and SELECT, INSERT, UPDATE ON {_store.Table(LeaseTable.Name)} to its user.",
-            PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => StorePreparation.InRecovery,
+            PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => PostgresHosts.ReadOnly,
             _ => cause.Message.ReplaceLineEndings(" "),
         };
         if (!_isFailing) _log.Warning("{0}", why);

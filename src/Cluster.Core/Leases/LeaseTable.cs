@@ -11,6 +11,8 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
 {
     public const string Name = "ac_lease";
 
+    public static readonly Migration Schema = new("leases", 1, Statements);
+
     private readonly long _life = Life.NewId();
     private readonly StoreLine _line = new(store);
     private readonly string _rows = store.Table(Name);
@@ -41,7 +43,7 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
         if (_lock is { IsHeld: true }) return _lock;
         // Whoever was given the table need not have the right to make it.
         if (_lock is null && !(store.IsPostgres && await _line.ReadAsync(db => db.CountAsync("SELECT count(to_regclass(@rows))", ("rows", _rows))).ConfigureAwait(false) > 0))
-            await StorePreparation.RunAsync(store, Statements(store), reason => throw new StoreAwayException(reason, null)).ConfigureAwait(false);
+            await StorePreparation.RunAsync(store, [Schema], reason => throw new StoreAwayException(reason, null)).ConfigureAwait(false);
         return _lock = await _line.ReadAsync(_ => LifeLock.TakeAsync(store, _life)).ConfigureAwait(false);
     }
 

@@ -49,23 +49,19 @@ internal sealed class LifeLock : IDisposable
     private static FileStream Open(StoreAddress store, long life) =>
         new(Path.Combine(SqliteMeetingPlace.FolderOf(store), $"{life:x16}.leases"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0, FileOptions.DeleteOnClose);
 
-    /// <remarks>The session sends nothing and is not probed for hours, so no cut ends it: the server would take that for a death.</remarks>
     private static async Task<LifeLock> InSessionAsync(StoreAddress store, long life)
     {
-        var text = new NpgsqlConnectionStringBuilder(store.ConnectionString) { Pooling = false, Enlist = false, Timeout = 3, KeepAlive = 0, ApplicationName = "actorcluster leases" };
-        text.Options = $"{text.Options} -c idle_session_timeout=0 -c tcp_keepalives_idle=60 -c tcp_keepalives_interval=120 -c tcp_keepalives_count=60 -c tcp_user_timeout=0".Trim();
-        var connection = new NpgsqlConnection(text.ConnectionString);
+        var db = await store.OpenAsync(SessionKind.LeaseLock).ConfigureAwait(false);
         try
         {
-            await connection.OpenAsync().ConfigureAwait(false);
             // Shared: the server may still believe in the session before this one.
-            var taken = new LifeLock(await new StoreSession(connection, null, 3).CountAsync($"SELECT {ThisServer} FROM pg_advisory_lock_shared(@life)", ("life", life)).ConfigureAwait(false));
-            _ = taken.EndWithAsync(connection);
+            var taken = new LifeLock(await db.CountAsync($"SELECT {ThisServer} FROM pg_advisory_lock_shared(@life)", ("life", life)).ConfigureAwait(false));
+            _ = taken.EndWithAsync((NpgsqlConnection)db.Connection);
             return taken;
         }
         catch
         {
-            await connection.DisposeAsync().ConfigureAwait(false);
+            await db.DisposeAsync().ConfigureAwait(false);
             throw;
         }
     }

@@ -6,6 +6,9 @@ internal interface IJoining
     /// <summary>What it waits for; null for nothing. Thread-safe.</summary>
     string? WaitsFor { get; }
 
+    /// <summary>While true, this node downs nobody: it is still finding out whether its rows are those of a running cluster.</summary>
+    bool HoldsVerdicts(TimeSpan now) => false;
+
     /// <summary>One step.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; the step is to be repeated.</exception>
     Task<JoinOutcome> NextAsync(Roster roster, LifeWatch watch, TimeSpan now);

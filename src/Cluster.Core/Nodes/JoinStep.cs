@@ -37,6 +37,13 @@ internal abstract record JoinStep
                 ? new Wait($"{founder.Name} is making the cluster")
                 : new Found();
         }
+        // The rows of a copy name members that run, but on the original. They would take this node in, and it would write their rooms to the copy.
+        if (!members.Exists(watch.HasMoved))
+        {
+            members.ForEach(member => doesAnswer(member)); // Dialled meanwhile.
+            return new Wait($"no heartbeat of {members[0].Name} or another member has arrived in the database yet");
+        }
+
         if (!secretMarks.Contains(roster.SecretMark))
             return new Refuse($"Cluster:Secret of this node is not that of {members[0].Name}, which runs. Give all nodes of a cluster the same secret.");
         if (settings.DifferenceTo(roster.Settings) is { } difference) return new Refuse(difference);

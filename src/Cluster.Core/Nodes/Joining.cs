@@ -6,7 +6,9 @@ namespace ActorCluster.Nodes;
 
 /// <summary>Carries out what <see cref="JoinStep"/> decides, until this node is a member.</summary>
 /// <remarks>Not thread-safe, but for <see cref="WaitsFor"/>.</remarks>
-internal sealed class Joining(ActorSystem system, Cluster cluster, MeetingPlace place, Life self, SharedSettings settings, IReadOnlyList<string> secretMarks, ClusterOptions options, Task warm) : IJoining
+internal sealed class Joining(
+    ActorSystem system, Cluster cluster, MeetingPlace place, Life self, SharedSettings settings, IReadOnlyList<string> secretMarks, ClusterOptions options,
+    Task warm, StoreOrigin origin) : IJoining
 {
     /// <summary>A member that does not let this node in within that time is asked again, or another one.</summary>
     private static readonly TimeSpan LetInWithin = TimeSpan.FromSeconds(2);
@@ -14,7 +16,12 @@ internal sealed class Joining(ActorSystem system, Cluster cluster, MeetingPlace 
     /// <summary>Most waits are over before an operator could read of them.</summary>
     private static readonly TimeSpan WorthTellingAfter = TimeSpan.FromSeconds(3);
 
+    /// <summary>How long members get to say that they use another database, where this one has moved.</summary>
+    private static readonly TimeSpan OriginalAnswersWithin = TimeSpan.FromSeconds(8);
+
     private readonly Greetings _greetings = new(system);
+    private readonly Admission _admission = new(system, self);
+    private TimeSpan? _beganAt;
     private string? _joins;
     private long _asked;
     private TimeSpan _askedAt;
@@ -23,6 +30,8 @@ internal sealed class Joining(ActorSystem system, Cluster cluster, MeetingPlace 
     private volatile string? _waitsFor;
 
     public string? WaitsFor => _waitsFor;
+
+    public bool HoldsVerdicts(TimeSpan now) => origin.HasMoved && now - (_beganAt ??= now) < OriginalAnswersWithin;
 
     public async Task<JoinOutcome> NextAsync(Roster roster, LifeWatch watch, TimeSpan now)
     {
@@ -43,6 +52,17 @@ internal sealed class Joining(ActorSystem system, Cluster cluster, MeetingPlace 
             cluster.Join(cluster.SelfAddress);
             return new JoinOutcome();
         }
+        if (roster.In.Where(member => !watch.HasMoved(member)).ToList().FindAll(_admission.IsUnknownTo) is [var original, ..])
+        {
+            // Read after the answer: a fail-over of the database may have lost this node's row for everybody.
+            if ((await place.ReadAsync().ConfigureAwait(false)).Find(self.Id) is null) return new JoinOutcome();
+            return new JoinOutcome(End: new NodeEnd(
+                ExitCodes.StoreMismatch,
+                $"This node's database is a copy: {original.Name} runs at {original.Address} on another one. Give Cluster:Store the cluster's database. " +
+                "To run a separate cluster on the copy, give it another Cluster:Secret.",
+                BeginsAnew: false));
+        }
+
         if (roster.Live.Refusal(roster.In.Any()) is { } unobeyed) return new JoinOutcome(End: new NodeEnd(ExitCodes.Refused, unobeyed, BeginsAnew: false));
         switch (JoinStep.WithoutVoters(roster, self, options.Downing.Role, options.HostList) ?? JoinStep.Next(roster, self, settings, secretMarks, watch, _greetings.DoesAnswer))
         {

@@ -33,7 +33,8 @@ internal sealed class LifeWatch
                 life.Pulse == seen.Pulse ? seen.PulseAt : now,
                 life.State == seen.State ? seen.StateAt : now,
                 hears ? null : seen.UnheardAt ?? now,
-                !hears && seen.IsExpected);
+                !hears && seen.IsExpected,
+                seen.HasMoved || life.Pulse != seen.Pulse);
         }
     }
 
@@ -42,6 +43,9 @@ internal sealed class LifeWatch
     {
         if (_lives.TryGetValue(life, out var seen) && seen is { UnheardAt: not null, IsExpected: false }) _lives[life] = seen with { UnheardAt = _last, IsExpected = true };
     }
+
+    /// <summary>Its heartbeat has changed while this node watched, so it writes to this very database.</summary>
+    public bool HasMoved(Life life) => _lives.TryGetValue(life.Id, out var seen) && seen.HasMoved;
 
     /// <summary>Since its pulse changed last.</summary>
     public TimeSpan StillFor(Life life) => _lives.TryGetValue(life.Id, out var seen) ? _last - seen.PulseAt : TimeSpan.Zero;
@@ -52,5 +56,5 @@ internal sealed class LifeWatch
     /// <summary>Since it is not heard; null while it is.</summary>
     public TimeSpan? UnheardFor(Life life) => _lives.TryGetValue(life.Id, out var seen) && seen.UnheardAt is { } since ? _last - since : null;
 
-    private readonly record struct Seen(long Pulse, LifeState State, TimeSpan PulseAt, TimeSpan StateAt, TimeSpan? UnheardAt, bool IsExpected = false);
+    private readonly record struct Seen(long Pulse, LifeState State, TimeSpan PulseAt, TimeSpan StateAt, TimeSpan? UnheardAt, bool IsExpected = false, bool HasMoved = false);
 }

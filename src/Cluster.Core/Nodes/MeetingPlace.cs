@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Data.Common;
 using ActorCluster.Downing;
 using ActorCluster.Events;
@@ -13,10 +12,9 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
 {
     /// <summary>Ended lives that are kept for people to look at. Whoever is not among them reads no row, and knows by that that it is out.</summary>
     private const int EndedKept = 100;
-    private const int SecondsMax = 3;
 
     private readonly SemaphoreSlim _turn = new(1);
-    private DbConnection? _connection;
+    private StoreSession? _connection;
     private LiveSettings? _live;
     private bool _isClosed;
 
@@ -38,15 +36,14 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
 
     /// <summary>Writes a row for this life, as starting, and takes the lock that ends with its process.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; to be asked again, since the row may be there.</exception>
-    public Task RegisterAsync(Life self) => CallAsync(async connection =>
+    public Task RegisterAsync(Life self) => CallAsync(async db =>
     {
         Self = self;
-        await HoldAsync(connection).ConfigureAwait(false);
-        await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
-        await RunAsync(connection, transaction, $"DELETE FROM {Lives} WHERE state = 'Out' AND place < (SELECT next_place FROM {Cluster}) - {EndedKept}").ConfigureAwait(false);
-        await Events(connection, transaction).TrimAsync().ConfigureAwait(false);
-        await RunAsync(
-            connection, transaction,
+        await HoldAsync(db).ConfigureAwait(false);
+        await using var transaction = await BeginAsync(db).ConfigureAwait(false);
+        await db.RunAsync($"DELETE FROM {Lives} WHERE state = 'Out' AND place < (SELECT next_place FROM {Cluster}) - {EndedKept}").ConfigureAwait(false);
+        await new EventTable(Store, db).TrimAsync().ConfigureAwait(false);
+        await db.RunAsync(
             $"""
             INSERT INTO {Lives}(id, name, address, uid, url, description, roles, zone, capacity, cluster, pulse, state, place, why)
             VALUES(@id, @name, @address, @uid, @url, @description, @roles, @zone, @capacity, '', 0, 'Starting', 0, '') ON CONFLICT DO NOTHING
@@ -58,23 +55,23 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
 
     /// <summary>Raises the pulse and reads all rows.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; the pulse may have been written.</exception>
-    public Task<Roster> BeatAsync() => CallAsync(async connection =>
+    public Task<Roster> BeatAsync() => CallAsync(async db =>
     {
-        await PulseAsync(connection).ConfigureAwait(false);
-        return await ReadAsync(connection).ConfigureAwait(false);
+        await PulseAsync(db).ConfigureAwait(false);
+        return await ReadAsync(db).ConfigureAwait(false);
     });
 
     /// <exception cref="StoreAwayException">The store did not answer.</exception>
-    public Task<Roster> ReadAsync() => CallAsync(connection => ReadAsync(connection));
+    public Task<Roster> ReadAsync() => CallAsync(db => ReadAsync(db));
 
     /// <summary>Writes down by when a member is to be without rooms; null: it need not be. False: no other would be left that takes them.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; it may be written.</exception>
-    public Task<bool> DrainAsync(long life, DateTimeOffset? emptyBy) => CallAsync(async connection =>
+    public Task<bool> DrainAsync(long life, DateTimeOffset? emptyBy) => CallAsync(async db =>
     {
-        await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
-        if (emptyBy is not null && !(await ReadAsync(connection, transaction).ConfigureAwait(false)).HasTakerBeside(life)) return false;
-        await RunAsync(connection, transaction, $"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Lives} WHERE state = 'In')", ("life", life)).ConfigureAwait(false);
-        if (emptyBy is { } by) await RunAsync(connection, transaction, $"INSERT INTO {Drains} SELECT id, @by FROM {Lives} WHERE id = @life AND state = 'In'", ("by", by.ToUnixTimeMilliseconds()), ("life", life)).ConfigureAwait(false);
+        await using var transaction = await BeginAsync(db).ConfigureAwait(false);
+        if (emptyBy is not null && !(await ReadAsync(db).ConfigureAwait(false)).HasTakerBeside(life)) return false;
+        await db.RunAsync($"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Lives} WHERE state = 'In')", ("life", life)).ConfigureAwait(false);
+        if (emptyBy is { } by) await db.RunAsync($"INSERT INTO {Drains} SELECT id, @by FROM {Lives} WHERE id = @life AND state = 'In'", ("by", by.ToUnixTimeMilliseconds()), ("life", life)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
@@ -85,16 +82,16 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     /// <param name="inputs">What this life saw, for people.</param>
     /// <returns>True if it is out now by this call.</returns>
     /// <exception cref="StoreAwayException">The store did not answer; the life may be out.</exception>
-    public Task<bool> DeclareOutAsync(Life life, OutReason reason, string inputs = "") => CallAsync(async connection =>
+    public Task<bool> DeclareOutAsync(Life life, OutReason reason, string inputs = "") => CallAsync(async db =>
     {
-        if (reason == OutReason.Dead && life.Address != Self!.Address && !MayProveDeaths(connection)) return false;
-        await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
-        if (!await IsStillAsync(connection, transaction, reason is OutReason.CutOff or OutReason.Lost).ConfigureAwait(false)) return false;
-        using var proof = reason == OutReason.Dead ? await ProveDeathAsync(connection, transaction, life).ConfigureAwait(false) : null;
+        if (reason == OutReason.Dead && life.Address != Self!.Address && !MayProveDeaths(db)) return false;
+        await using var transaction = await BeginAsync(db).ConfigureAwait(false);
+        if (!await IsStillAsync(db, reason is OutReason.CutOff or OutReason.Lost).ConfigureAwait(false)) return false;
+        using var proof = reason == OutReason.Dead ? await ProveDeathAsync(db, life).ConfigureAwait(false) : null;
         if (reason == OutReason.Dead && proof is null) return false;
         // It may have gone on while this one waited for its turn.
-        if (reason is OutReason.Silent or OutReason.Lost && (await ReadAsync(connection, transaction).ConfigureAwait(false)).Find(life.Id)?.Pulse != life.Pulse) return false;
-        if (!await MarkOutAsync(connection, transaction, life, reason, inputs).ConfigureAwait(false)) return false;
+        if (reason is OutReason.Silent or OutReason.Lost && (await ReadAsync(db).ConfigureAwait(false)).Find(life.Id)?.Pulse != life.Pulse) return false;
+        if (!await MarkOutAsync(db, life, reason, inputs).ConfigureAwait(false)) return false;
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
@@ -104,54 +101,52 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     /// <param name="inputs">What this life saw, for people.</param>
     /// <returns>True if any is out now by this call.</returns>
     /// <exception cref="StoreAwayException">The store did not answer; they may be out.</exception>
-    public Task<bool> CutOffAsync(IReadOnlyCollection<Life> lives, string inputs = "") => CallAsync(async connection =>
+    public Task<bool> CutOffAsync(IReadOnlyCollection<Life> lives, string inputs = "") => CallAsync(async db =>
     {
-        await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
-        if (!await IsStillAsync(connection, transaction, mustBeIn: true).ConfigureAwait(false)) return false;
+        await using var transaction = await BeginAsync(db).ConfigureAwait(false);
+        if (!await IsStillAsync(db, mustBeIn: true).ConfigureAwait(false)) return false;
         var isAnyOut = false;
-        foreach (var life in lives) isAnyOut |= await MarkOutAsync(connection, transaction, life, OutReason.CutOff, inputs).ConfigureAwait(false);
+        foreach (var life in lives) isAnyOut |= await MarkOutAsync(db, life, OutReason.CutOff, inputs).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return isAnyOut;
     });
 
     /// <summary>Makes a new cluster with this life as its founder, if nobody is in one or makes one.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; the next look at the rows tells what came of it.</exception>
-    public Task<bool> FoundAsync(string cluster, string settings, string secretMark) => CallAsync(async connection =>
+    public Task<bool> FoundAsync(string cluster, string settings, string secretMark) => CallAsync(async db =>
     {
-        await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
-        if (!await IsStillAsync(connection, transaction, mustBeIn: false).ConfigureAwait(false)) return false;
-        if (await RunAsync(connection, transaction, $"UPDATE {Lives} SET state = 'Founding', cluster = @cluster WHERE id = @id AND NOT EXISTS (SELECT 1 FROM {Lives} WHERE state IN ('In', 'Founding'))",
+        await using var transaction = await BeginAsync(db).ConfigureAwait(false);
+        if (!await IsStillAsync(db, mustBeIn: false).ConfigureAwait(false)) return false;
+        if (await db.RunAsync($"UPDATE {Lives} SET state = 'Founding', cluster = @cluster WHERE id = @id AND NOT EXISTS (SELECT 1 FROM {Lives} WHERE state IN ('In', 'Founding'))",
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0) return false;
-        await RunAsync(connection, transaction, $"UPDATE {Cluster} SET id = @cluster, settings = @settings, secret_mark = @mark", ("cluster", cluster), ("settings", settings), ("mark", secretMark)).ConfigureAwait(false);
+        await db.RunAsync($"UPDATE {Cluster} SET id = @cluster, settings = @settings, secret_mark = @mark", ("cluster", cluster), ("settings", settings), ("mark", secretMark)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
     /// <summary>This life, whose actor system is a member, becomes one by the store's word; false: it is out, or its cluster is no more.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; asked again, it says the same.</exception>
-    public Task<bool> EnterAsync(string cluster, string secretMark) => CallAsync(async connection =>
+    public Task<bool> EnterAsync(string cluster, string secretMark) => CallAsync(async db =>
     {
-        await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
-        if (await RunAsync(
-            connection, transaction,
-            $"UPDATE {Lives} SET state = 'In', cluster = @cluster, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state IN ('Starting', 'Founding') AND @cluster = (SELECT id FROM {Cluster})",
+        await using var transaction = await BeginAsync(db).ConfigureAwait(false);
+        if (await db.RunAsync($"UPDATE {Lives} SET state = 'In', cluster = @cluster, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state IN ('Starting', 'Founding') AND @cluster = (SELECT id FROM {Cluster})",
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0)
-            return (await ReadAsync(connection, transaction).ConfigureAwait(false)).Find(Self.Id) is { State: LifeState.In } entered && entered.Cluster == cluster;
-        await RunAsync(connection, transaction, $"UPDATE {Cluster} SET next_place = next_place + 1, secret_mark = @mark", ("mark", secretMark)).ConfigureAwait(false);
-        await Events(connection, transaction).AddAsync(new($"in-{Self.Id}", ClusterEvent.In, Self.Name, $"{Self.Name} is in")).ConfigureAwait(false);
+            return (await ReadAsync(db).ConfigureAwait(false)).Find(Self.Id) is { State: LifeState.In } entered && entered.Cluster == cluster;
+        await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1, secret_mark = @mark", ("mark", secretMark)).ConfigureAwait(false);
+        await new EventTable(Store, db).AddAsync(new($"in-{Self.Id}", ClusterEvent.In, Self.Name, $"{Self.Name} is in")).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
     /// <summary>This life has ended. The last that it does in the store.</summary>
     /// <exception cref="StoreAwayException">The store did not answer; others find out by themselves.</exception>
-    public Task LeaveAsync(string why) => CallAsync(async connection =>
+    public Task LeaveAsync(string why) => CallAsync(async db =>
     {
-        await using var transaction = await BeginAsync(connection).ConfigureAwait(false);
-        if (await IsStillAsync(connection, transaction, mustBeIn: true).ConfigureAwait(false))
-            await Events(connection, transaction).AddAsync(new($"out-{Self!.Id}", ClusterEvent.Out, Self.Name, $"{Self.Name} is out: {why}")).ConfigureAwait(false);
-        if (await RunAsync(connection, transaction, $"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state <> 'Out'", ("why", why), ("id", Self!.Id)).ConfigureAwait(false) > 0)
-            await RunAsync(connection, transaction, $"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
+        await using var transaction = await BeginAsync(db).ConfigureAwait(false);
+        if (await IsStillAsync(db, mustBeIn: true).ConfigureAwait(false))
+            await new EventTable(Store, db).AddAsync(new($"out-{Self!.Id}", ClusterEvent.Out, Self.Name, $"{Self.Name} is out: {why}")).ConfigureAwait(false);
+        if (await db.RunAsync($"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state <> 'Out'", ("why", why), ("id", Self!.Id)).ConfigureAwait(false) > 0)
+            await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
@@ -168,10 +163,13 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
         GC.SuppressFinalize(this);
     }
 
-    protected abstract Task<DbConnection> OpenAsync();
+    /// <summary>A new connection is open.</summary>
+    protected virtual void Opened()
+    {
+    }
 
     /// <summary>Begins a transaction that holds the cluster's row, so that one decides at a time.</summary>
-    protected abstract Task<DbTransaction> BeginAsync(DbConnection connection);
+    protected abstract Task<StoreTransaction> BeginAsync(StoreSession db);
 
     /// <summary>A call is over, and with it the transaction that it may have begun.</summary>
     protected virtual void EndTurn()
@@ -179,110 +177,86 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     }
 
     /// <summary>Takes the lock of <see cref="Self"/>, or tries to take it back after the connection was lost.</summary>
-    protected abstract Task HoldAsync(DbConnection connection);
+    protected abstract Task HoldAsync(StoreSession db);
 
     /// <summary>Gives it back.</summary>
     protected abstract void Release();
 
-    protected abstract Task PulseAsync(DbConnection connection);
+    protected abstract Task PulseAsync(StoreSession db);
 
     /// <summary>After a restart of the store everybody gets his lock back first.</summary>
-    protected abstract bool MayProveDeaths(DbConnection connection);
+    protected abstract bool MayProveDeaths(StoreSession db);
 
     /// <summary>Takes the lock of another life, which proves that its process has ended; null if somebody holds it. To be held until the transaction ends.</summary>
-    protected abstract Task<IDisposable?> ProveDeathAsync(DbConnection connection, DbTransaction transaction, Life life);
+    protected abstract Task<IDisposable?> ProveDeathAsync(StoreSession db, Life life);
 
     /// <summary>The pulse of a life, where the store's row does not have it.</summary>
     protected virtual long PulseOf(long life, long stored) => stored;
 
-    protected static async Task<int> RunAsync(DbConnection connection, DbTransaction? transaction, string sql, params (string Name, object Value)[] values)
-    {
-        await using var command = Command(connection, transaction, sql, values);
-        return await command.ExecuteNonQueryAsync().ConfigureAwait(false);
-    }
-
-    protected static async Task<object?> AskAsync(DbConnection connection, DbTransaction? transaction, string sql, params (string Name, object Value)[] values)
-    {
-        await using var command = Command(connection, transaction, sql, values);
-        return await command.ExecuteScalarAsync().ConfigureAwait(false);
-    }
-
-    private static DbCommand Command(DbConnection connection, DbTransaction? transaction, string sql, (string Name, object Value)[] values)
-    {
-        var command = connection.CreateCommand();
-        (command.CommandText, command.Transaction) = (sql, transaction);
-        foreach (var (name, value) in values)
-        {
-            var parameter = command.CreateParameter();
-            (parameter.ParameterName, parameter.Value) = (name, value);
-            command.Parameters.Add(parameter);
-        }
-        return command;
-    }
-
     /// <summary>False: it is in another state by now.</summary>
-    private async Task<bool> MarkOutAsync(DbConnection connection, DbTransaction transaction, Life life, OutReason reason, string inputs)
+    private async Task<bool> MarkOutAsync(StoreSession db, Life life, OutReason reason, string inputs)
     {
         var why = $"{OutReasons.Words(reason)}, says {Self!.Name}";
-        if (await RunAsync(
-            connection, transaction, $"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state = @state",
+        if (await db.RunAsync($"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state = @state",
             ("why", why), ("id", life.Id), ("state", life.State.ToString())).ConfigureAwait(false) == 0) return false;
-        await RunAsync(connection, transaction, $"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
+        await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
         if (life.State == LifeState.In)
-            await Events(connection, transaction).AddAsync(new($"out-{life.Id}", ClusterEvent.Lost, life.Name, $"{life.Name} is lost: {why}") { Inputs = inputs }).ConfigureAwait(false);
+            await new EventTable(Store, db).AddAsync(new($"out-{life.Id}", ClusterEvent.Lost, life.Name, $"{life.Name} is lost: {why}") { Inputs = inputs }).ConfigureAwait(false);
         return true;
     }
 
-    private EventTable Events(DbConnection connection, DbTransaction transaction) => new(Store, new StoreSession(connection, transaction, SecondsMax));
-
     /// <summary>Whoever is out decides nothing any more.</summary>
-    private async Task<bool> IsStillAsync(DbConnection connection, DbTransaction transaction, bool mustBeIn) =>
-        await AskAsync(connection, transaction, $"SELECT state FROM {Lives} WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false) is string state
+    private async Task<bool> IsStillAsync(StoreSession db, bool mustBeIn) =>
+        await db.AskAsync($"SELECT state FROM {Lives} WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false) is string state
         && (mustBeIn ? state == nameof(LifeState.In) : state != nameof(LifeState.Out));
 
-    private async Task<Roster> ReadAsync(DbConnection connection, DbTransaction? transaction = null)
+    private async Task<Roster> ReadAsync(StoreSession db)
     {
-        var (roster, version) = await ReadLivesAsync(connection, transaction).ConfigureAwait(false);
-        if (_live?.Version != version) _live = await new SettingTable(Store, new StoreSession(connection, transaction, SecondsMax)).ReadAsync().ConfigureAwait(false);
+        var (roster, version) = await ReadLivesAsync(db).ConfigureAwait(false);
+        if (_live?.Version != version) _live = await new SettingTable(Store, db).ReadAsync().ConfigureAwait(false);
         return roster with { Live = _live, Lives = [.. roster.Lives.Select(l => _live.Options.Modes.TryGetValue(l.Name, out var mode) ? l with { Mode = mode } : l)] };
     }
 
-    private async Task<(Roster Roster, long SettingsVersion)> ReadLivesAsync(DbConnection connection, DbTransaction? transaction)
+    private async Task<(Roster Roster, long SettingsVersion)> ReadLivesAsync(StoreSession db)
     {
-        await using var command = Command(connection, transaction, $"""
-            SELECT c.id, c.settings, c.secret_mark, l.id, l.name, l.address, l.uid, l.url, l.description, l.roles, l.zone, l.capacity, l.cluster, l.pulse, l.state, l.place, l.why, d.empty_by,
+        var roster = Roster.Empty;
+        var version = 0L;
+        var lives = await db.ReadAsync(
+            row =>
+            {
+                roster = new Roster(row.GetString(0), row.GetString(1), row.GetString(2), []);
+                version = row.GetInt64(18);
+                return row.IsDBNull(3) ? null : LifeOf(row);
+            },
+            $"""
+            SELECT c.id, c.settings, c.secret_mark,
+                l.id, l.name, l.address, l.uid, l.url, l.description, l.roles, l.zone, l.capacity, l.cluster, l.pulse, l.state, l.place, l.why, d.empty_by,
                 coalesce((SELECT version FROM {Store.Table(SettingTable.Name)}), 1)
             FROM {Cluster} c LEFT JOIN {Lives} l ON TRUE LEFT JOIN {Drains} d ON d.life = l.id ORDER BY l.place, l.id
-            """, []);
-        await using var rows = await command.ExecuteReaderAsync().ConfigureAwait(false);
-        var (roster, lives, version) = (Roster.Empty, ImmutableArray.CreateBuilder<Life>(), 0L);
-        while (await rows.ReadAsync().ConfigureAwait(false))
-        {
-            (roster, version) = (new Roster(rows.GetString(0), rows.GetString(1), rows.GetString(2), []), rows.GetInt64(18));
-            if (rows.IsDBNull(3)) continue;
-            lives.Add(new Life
-            {
-                Id = rows.GetInt64(3),
-                Name = rows.GetString(4),
-                Address = rows.GetString(5),
-                Uid = rows.GetInt32(6),
-                Url = rows.GetString(7),
-                Description = rows.GetString(8),
-                Roles = rows.GetString(9),
-                Zone = rows.GetString(10),
-                Capacity = rows.GetDouble(11),
-                Cluster = rows.GetString(12),
-                Pulse = PulseOf(rows.GetInt64(3), rows.GetInt64(13)),
-                State = Enum.Parse<LifeState>(rows.GetString(14)),
-                Place = rows.GetInt64(15),
-                Why = rows.GetString(16),
-                EmptyBy = rows.IsDBNull(17) ? null : DateTimeOffset.FromUnixTimeMilliseconds(rows.GetInt64(17)),
-            });
-        }
-        return (roster with { Lives = lives.ToImmutable() }, version);
+            """).ConfigureAwait(false);
+        return (roster with { Lives = [.. lives.OfType<Life>()] }, version);
     }
 
-    private async Task<T> CallAsync<T>(Func<DbConnection, Task<T>> call)
+    private Life LifeOf(DbDataReader row) => new()
+    {
+        Id = row.GetInt64(3),
+        Name = row.GetString(4),
+        Address = row.GetString(5),
+        Uid = row.GetInt32(6),
+        Url = row.GetString(7),
+        Description = row.GetString(8),
+        Roles = row.GetString(9),
+        Zone = row.GetString(10),
+        Capacity = row.GetDouble(11),
+        Cluster = row.GetString(12),
+        Pulse = PulseOf(row.GetInt64(3), row.GetInt64(13)),
+        State = Enum.Parse<LifeState>(row.GetString(14)),
+        Place = row.GetInt64(15),
+        Why = row.GetString(16),
+        EmptyBy = row.IsDBNull(17) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(17)),
+    };
+
+    private async Task<T> CallAsync<T>(Func<StoreSession, Task<T>> call)
     {
         await _turn.WaitAsync().ConfigureAwait(false);
         try
@@ -291,7 +265,8 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
             ObjectDisposedException.ThrowIf(_isClosed, this); // Opened again, it would take back the lock of a life that has ended.
             if (_connection is null)
             {
-                _connection = await OpenAsync().ConfigureAwait(false);
+                _connection = await Task.Run(() => Store.OpenAsync(SessionKind.Prompt)).ConfigureAwait(false);
+                Opened();
                 if (Self is not null) await HoldAsync(_connection).ConfigureAwait(false);
             }
             return await call(_connection).ConfigureAwait(false);

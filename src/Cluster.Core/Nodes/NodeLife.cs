@@ -60,6 +60,9 @@ internal sealed class NodeLife : IAsyncDisposable
 
     public MeetingPlace Place { get; }
 
+    /// <summary>All members register before they join, so one without a row uses another database and is downed.</summary>
+    public bool AdmitsOnlyRegistered { get; init; }
+
     /// <summary>Ends when this node is a member, by the actor system's word and the store's; never if it may not be one.</summary>
     public Task Joined => _joined.Task;
 
@@ -89,7 +92,11 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <summary>The store may have lost what was acknowledged: nobody's memory may be ahead of it.</summary>
     public event Action? StoreWentBack;
 
-    public void Start() => _loop = Task.Run(RunAsync);
+    public void Start()
+    {
+        ThreadPoolGuard.Start();
+        _loop = Task.Run(RunAsync);
+    }
 
     /// <summary>A connection to this address broke, or none can be made: worth a look now.</summary>
     public void Suspect(Address address)
@@ -163,6 +170,7 @@ internal sealed class NodeLife : IAsyncDisposable
     private async Task<TimeSpan> TurnAsync()
     {
         Roster roster;
+        ImmutableSortedSet<Member> members;
         try
         {
             if (!_isRegistered)
@@ -171,6 +179,7 @@ internal sealed class NodeLife : IAsyncDisposable
                 _isRegistered = true;
             }
             var askedAt = Stopwatch.GetTimestamp();
+            members = _cluster.State.Members;
             roster = await Place.BeatAsync().ConfigureAwait(false);
             ReadAt = askedAt;
             LookBack(roster);
@@ -186,6 +195,8 @@ internal sealed class NodeLife : IAsyncDisposable
         foreach (var old in _suspects.Where(s => Stopwatch.GetElapsedTime(s.Value) >= DoubtMax)) _suspects.TryRemove(old);
         if (_ended.Task.IsCompleted) return Beat;
         var waits = _departures.Act(roster, Now);
+        if (AdmitsOnlyRegistered && _joined.Task.IsCompleted)
+            foreach (var stranger in _departures.DownStrangers(members, roster)) _log.Stranger(stranger.ToString());
         if (!_joined.Task.IsCompleted && !_leaving)
         {
             try { return await JoinAsync(roster).ConfigureAwait(false); }
@@ -221,6 +232,7 @@ internal sealed class NodeLife : IAsyncDisposable
         foreach (var expected in _expected.Where(_expected.TryRemove)) _judge.Watch.Expect(expected.Key);
         var verdicts = _judge.Look(roster, IsHeard, IsSuspect, Now);
         if (_judge.Stops is { } why && !_leaving) End(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true));
+        if (!_joined.Task.IsCompleted && _joining.HoldsVerdicts(Now)) return Told(roster);
         var changed = false;
         var me = roster.Find(Self.Id)!;
         // Whoever is no member by the actor system's word hears nobody, and says nothing by that.
@@ -303,7 +315,7 @@ internal sealed class NodeLife : IAsyncDisposable
     public void End(NodeEnd end)
     {
         if (!_ended.TrySetResult(end)) return;
-        if (end.ExitCode == ExitCodes.Refused) _log.Refused(end.Reason);
+        if (end.ExitCode is ExitCodes.Refused or ExitCodes.StoreMismatch) _log.Refused(end.Reason);
         else _log.Ends(end.Reason);
     }
 }

@@ -52,4 +52,22 @@ internal static partial class NodeLog
 
     [LoggerMessage(1014, LogLevel.Information, "The node could not be examined this time: {Reason}")]
     public static partial void NotExamined(this ILogger log, string reason);
+
+    [LoggerMessage(1018, LogLevel.Warning, "The member at {Address} has no row in this node's database and is downed. Its Cluster:Store probably names a copy")]
+    public static partial void Stranger(this ILogger log, string address);
+
+    [LoggerMessage(1019, LogLevel.Warning, "Writes to the database fail: {Reason}. Check its free disk space, and that it takes writes")]
+    public static partial void WritesFail(this ILogger log, string reason);
+
+    [LoggerMessage(1020, LogLevel.Information, "Writes to the database succeed again")]
+    public static partial void WritesSucceed(this ILogger log);
+
+    [LoggerMessage(1021, LogLevel.Warning, "The database may have lost commits, as after a fail-over. Rooms and clients read it again")]
+    public static partial void WentBack(this ILogger log);
+
+    [LoggerMessage(1022, LogLevel.Warning, "{Warning}")]
+    public static partial void Doubtful(this ILogger log, string warning);
+
+    [LoggerMessage(1023, LogLevel.Information, "Retention has removed {Events} events from {Rooms} rooms")]
+    public static partial void Expired(this ILogger log, long events, int rooms);
 }

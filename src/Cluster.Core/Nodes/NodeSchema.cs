@@ -8,8 +8,10 @@ namespace ActorCluster.Nodes;
 /// <summary>Tables by which nodes meet. The same statements for both databases; each may be run again.</summary>
 internal static class NodeSchema
 {
-    /// <summary>Grows with each change that an older release could not read.</summary>
+    /// <summary>Stays 1 for as long as older releases may share the database: they refuse a higher one. Changes are migrations.</summary>
     public const int Version = 1;
+
+    public static readonly Migration First = new("nodes", 1, store => Statements(store));
 
     public static ImmutableArray<string> Statements(StoreAddress store) =>
     [

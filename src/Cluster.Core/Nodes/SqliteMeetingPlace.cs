@@ -1,6 +1,4 @@
 using System.Buffers.Binary;
-using System.Data;
-using System.Data.Common;
 using System.Globalization;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;
@@ -26,32 +24,26 @@ internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(stor
         return (file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true)!).FullName + ".lives";
     }
 
-    public static string LockOf(StoreAddress store, long life) => Path.Combine(FolderOf(store), life.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
-
-    protected override async Task<DbConnection> OpenAsync()
+    /// <summary>A full path with all symbolic links resolved, those of its folders too.</summary>
+    public static string RealPathOf(string path)
     {
-        var connection = new SqliteConnection(Store.ConnectionString);
-        await Task.Run(() =>
-        {
-            connection.Open();
-            connection.DefaultTimeout = 2; // Seconds. A writer that is frozen holds up decisions, but no pulse.
-            using var patience = connection.CreateCommand();
-            patience.CommandText = "PRAGMA busy_timeout = 1000"; // Without it the driver sleeps between its tries.
-            patience.ExecuteNonQuery();
-        }).ConfigureAwait(false);
-        return connection;
+        var entry = new FileInfo(path);
+        if (entry.LinkTarget is not null) return RealPathOf(entry.ResolveLinkTarget(returnFinalTarget: true)!.FullName.TrimEnd(Path.DirectorySeparatorChar));
+        return entry.DirectoryName is { } folder ? Path.Combine(RealPathOf(folder), entry.Name) : entry.FullName;
     }
 
+    public static string LockOf(StoreAddress store, long life) => Path.Combine(FolderOf(store), life.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
+
     /// <remarks>Writes at once, so that nobody else decides meanwhile.</remarks>
-    protected override async Task<DbTransaction> BeginAsync(DbConnection connection)
+    protected override async Task<StoreTransaction> BeginAsync(StoreSession db)
     {
         await _writers.EnterAsync().ConfigureAwait(false);
-        return await Task.Run(() => connection.BeginTransaction(IsolationLevel.Serializable)).ConfigureAwait(false);
+        return await db.BeginAsync().ConfigureAwait(false);
     }
 
     protected override void EndTurn() => _writers.Leave();
 
-    protected override Task HoldAsync(DbConnection connection)
+    protected override Task HoldAsync(StoreSession db)
     {
         if (_lock is not null) return Task.CompletedTask;
         Directory.CreateDirectory(_folder);
@@ -69,7 +61,7 @@ internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(stor
         _lock = null;
     }
 
-    protected override Task PulseAsync(DbConnection connection)
+    protected override Task PulseAsync(StoreSession db)
     {
         var bytes = new byte[sizeof(long)];
         BinaryPrimitives.WriteInt64LittleEndian(bytes, ++_pulse);
@@ -92,9 +84,9 @@ internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(stor
         }
     }
 
-    protected override bool MayProveDeaths(DbConnection connection) => true;
+    protected override bool MayProveDeaths(StoreSession db) => true;
 
-    protected override Task<IDisposable?> ProveDeathAsync(DbConnection connection, DbTransaction transaction, Life life)
+    protected override Task<IDisposable?> ProveDeathAsync(StoreSession db, Life life)
     {
         FileStream? taken = null;
         try { taken = Take(life.Id, FileMode.Open); }

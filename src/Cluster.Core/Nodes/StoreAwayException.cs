@@ -1,5 +1,4 @@
-using System.Data.Common;
-using System.Net.Sockets;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Nodes;
 
@@ -7,6 +6,5 @@ namespace ActorCluster.Nodes;
 internal sealed class StoreAwayException(string message, Exception? cause) : Exception(message, cause)
 {
     /// <summary>Whether it is one of the ways in which drivers and files say so.</summary>
-    public static bool IsCause(Exception cause) =>
-        cause is DbException or IOException or UnauthorizedAccessException or TimeoutException or InvalidOperationException or SocketException;
+    public static bool IsCause(Exception cause) => StoreErrors.IsOfTheStore(cause);
 }

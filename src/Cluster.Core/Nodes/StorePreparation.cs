@@ -1,4 +1,5 @@
 using System.Data.Common;
+using ActorCluster.Backups;
 using ActorCluster.ChatRooms;
 using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
@@ -13,11 +14,9 @@ using Npgsql;
 
 namespace ActorCluster.Nodes;
 
-/// <summary>Makes all tables before anything else looks at the store, one node at a time: of twelve that start at once on an empty database, eleven would fail.</summary>
+/// <summary>Migrates the schema before anything else looks at the store, one node at a time: of twelve that start at once on an empty database, eleven would fail.</summary>
 internal static class StorePreparation
 {
-    public const string InRecovery = "The database takes no writes: it is a standby, or in recovery. Promote it, or name the primary too (Host=db1,db2).";
-
     public const string TablesLock = "hashtext('actorcluster tables')";
 
     /// <summary>A table that is there while a restore is not done.</summary>
@@ -27,48 +26,75 @@ internal static class StorePreparation
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>The schema of a node, in the order in which it is applied.</summary>
+    public static IReadOnlyList<Migration> All { get; } =
+    [
+        NodeSchema.First,
+        new("journal", 1, JournalSchema.Statements),
+        new("journal", 2, TagRepair.Statements),
+        new("rooms", 1, RoomSchema.Statements),
+        new("files", 1, FileStore.Statements),
+        new("presence", 1, PresenceStore.Statements),
+        new("placement", 1, store => PlacementSchema.Statements(store)),
+        new("findings", 1, FindingTable.Statements),
+        new("store", 1, KnownStore.Statements),
+        new("store", 2, StoreOrigin.Statements),
+        new("take-over", 1, TakeOver.Statements),
+        new("jobs", 1, store => JobSchema.Statements(store)),
+        new("backups", 1, BackupFolder.Statements),
+        new("audit", 1, store => [AuditTable.Statement(store)]),
+    ];
+
     /// <param name="store">Where.</param>
     /// <param name="former">What the former engine left there.</param>
     /// <param name="waits">Told why, while the store does not answer.</param>
     /// <param name="known">What the node has used before; null: it does not matter.</param>
+    /// <param name="own">The program's migrations, applied after ours.</param>
     /// <param name="cancel">The node is to stop.</param>
     /// <exception cref="ClusterStartException">The store is there, and cannot be used.</exception>
-    public static Task RunAsync(StoreAddress store, TakeOver former, Action<string> waits, KnownStore? known = null, CancellationToken cancel = default) =>
-        RepeatAsync(store, () => PrepareAsync(store, former, known), waits, cancel);
+    public static async Task<StoreOrigin> RunAsync(
+        StoreAddress store, TakeOver former, Action<string> waits, KnownStore? known = null, IEnumerable<Migration>? own = null, CancellationToken cancel = default)
+    {
+        StoreOrigin? origin = null;
+        await RepeatAsync(store, async db =>
+        {
+            await using var transaction = await BeginAsync(db, store).ConfigureAwait(false);
+            await RefuseUnfitAsync(db, store).ConfigureAwait(false);
+            await Migrations.ApplyAsync(db, store, [.. All, .. own ?? []]).ConfigureAwait(false);
+            var id = (string)(await db.AskAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false))!;
+            known?.Check(id);
+            origin = await StoreOrigin.ReadAsync(db, store).ConfigureAwait(false);
+            if (await former.RunAsync(db).ConfigureAwait(false) is { } reason) return reason;
+            await transaction.CommitAsync().ConfigureAwait(false);
+            known?.Note(id);
+            await former.CommittedAsync(db.Connection).ConfigureAwait(false);
+            return null;
+        }, waits, cancel).ConfigureAwait(false);
+        return origin!;
+    }
 
     /// <summary>Makes some tables only, for an actor system that is no node.</summary>
     /// <exception cref="ClusterStartException">The store is there, and cannot be used.</exception>
-    public static Task RunAsync(StoreAddress store, IReadOnlyList<string> statements, Action<string> waits, CancellationToken cancel = default) => RepeatAsync(store, async () =>
-    {
-        await using var connection = await OpenAsync(store).ConfigureAwait(false);
-        await using var transaction = await connection.BeginTransactionAsync().ConfigureAwait(false);
-        await MakeAsync(new StoreSession(connection, transaction), store, statements).ConfigureAwait(false);
-        await transaction.CommitAsync().ConfigureAwait(false);
-        return null;
-    }, waits, cancel);
+    public static Task RunAsync(StoreAddress store, IReadOnlyList<Migration> migrations, Action<string> waits, CancellationToken cancel = default) =>
+        RepeatAsync(store, async db =>
+        {
+            await using var transaction = await BeginAsync(db, store).ConfigureAwait(false);
+            await Migrations.ApplyAsync(db, store, migrations).ConfigureAwait(false);
+            await transaction.CommitAsync().ConfigureAwait(false);
+            return null;
+        }, waits, cancel);
 
-    /// <summary>All tables of a node.</summary>
-    public static IReadOnlyList<string> Statements(StoreAddress store) =>
-    [
-        .. NodeSchema.Statements(store), .. JournalSchema.Statements(store), .. RoomSchema.Statements(store), .. FileStore.Statements(store), .. PresenceStore.Statements(store),
-        .. PlacementSchema.Statements(store), .. FindingTable.Statements(store), .. KnownStore.Statements(store), .. TakeOver.Statements(store),
-        .. JobSchema.Statements(store), AuditTable.Statement(store),
-    ];
-
-    public static async Task MakeSchemaAsync(StoreSession db, StoreAddress store)
-    {
-        // Even IF NOT EXISTS takes a right to the whole database.
-        if (await db.CountAsync("SELECT count(*) FROM pg_namespace WHERE nspname = @schema", ("schema", store.Schema)).ConfigureAwait(false) == 0)
-            await db.RunAsync($"CREATE SCHEMA IF NOT EXISTS \"{store.Schema}\"").ConfigureAwait(false);
-    }
-
-    private static async Task RepeatAsync(StoreAddress store, Func<Task<string?>> prepare, Action<string> waits, CancellationToken cancel)
+    /// <param name="store">Where.</param>
+    /// <param name="prepare">Returns null when done; else what has to pass first.</param>
+    /// <param name="waits">Told that.</param>
+    /// <param name="cancel">Ends the waiting.</param>
+    private static async Task RepeatAsync(StoreAddress store, Func<StoreSession, Task<string?>> prepare, Action<string> waits, CancellationToken cancel)
     {
         while (true)
         {
             try
             {
-                if (await Task.Run(prepare).ConfigureAwait(false) is not { } reason) return; // On a thread that SQLite's driver may block.
+                if (await Task.Run(() => OnceAsync(store, prepare)).ConfigureAwait(false) is not { } reason) return; // On a thread that SQLite's driver may block.
                 waits(reason);
             }
             catch (Exception cause) when (cause is DbException or IOException or UnauthorizedAccessException or TimeoutException or System.Net.Sockets.SocketException)
@@ -76,65 +102,51 @@ internal static class StorePreparation
                 if (Refusal(store, cause) is { } refusal) throw new ClusterStartException(refusal, cause);
                 waits(cause is SqliteException { SqliteErrorCode: Busy }
                     ? $"another process holds {PathOf(store)}; a node that takes over a former store may need a minute"
-                    : cause is PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } ? $"{StoreLocation.Describe(store)}: {InRecovery}"
+                    : cause is PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } ? $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnly}"
+                    : cause is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } ? "a migration waits for a table that another session has locked"
                     : $"{StoreLocation.Describe(store)} does not answer: {cause.Message}");
             }
             await Task.Delay(Pause, cancel).ConfigureAwait(false);
         }
     }
 
-    /// <returns>Null when done; else what has to pass first.</returns>
-    private static async Task<string?> PrepareAsync(StoreAddress store, TakeOver former, KnownStore? known)
-    {
-        await using var connection = await OpenAsync(store).ConfigureAwait(false);
-        await using var transaction = await connection.BeginTransactionAsync().ConfigureAwait(false);
-        var db = new StoreSession(connection, transaction);
-        await MakeAsync(db, store, Statements(store)).ConfigureAwait(false);
-        if (store.IsPostgres && await db.CountAsync("SELECT count(to_regclass(@table))", ("table", store.Table(HalfRestored))).ConfigureAwait(false) > 0)
-            throw new ClusterStartException($"A restore into {StoreLocation.Describe(store)} has not come to its end. Drop that schema, and restore again.");
-        if (await db.CountAsync($"SELECT schema_version FROM {store.Table("ac_cluster")}").ConfigureAwait(false) is var version and > NodeSchema.Version)
-            throw new ClusterStartException($"{StoreLocation.Describe(store)} has schema version {version}; this build knows up to {NodeSchema.Version}. Start the newer release that wrote it, or name another store.");
-        var id = (await db.ReadAsync(row => row.GetString(0), $"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false))[0];
-        known?.Check(id);
-        if (await former.RunAsync(db).ConfigureAwait(false) is { } reason) return reason;
-        await transaction.CommitAsync().ConfigureAwait(false);
-        known?.Note(id);
-        await former.CommittedAsync(connection).ConfigureAwait(false);
-        return null;
-    }
-
-    private static async Task MakeAsync(StoreSession db, StoreAddress store, IReadOnlyList<string> statements)
-    {
-        if (store.IsPostgres)
-        {
-            // A node that is frozen meanwhile holds up the others for a minute at most.
-            await db.RunAsync("SET LOCAL lock_timeout = 0; SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 60000").ConfigureAwait(false);
-            await db.RunAsync($"SELECT pg_advisory_xact_lock({TablesLock})").ConfigureAwait(false);
-            await MakeSchemaAsync(db, store).ConfigureAwait(false);
-        }
-        foreach (var statement in statements) await db.RunAsync(statement).ConfigureAwait(false);
-    }
-
-    private static async Task<DbConnection> OpenAsync(StoreAddress store)
+    private static async Task<string?> OnceAsync(StoreAddress store, Func<StoreSession, Task<string?>> prepare)
     {
         await store.Reach().ConfigureAwait(false);
-        DbConnection connection = store.IsPostgres
-            ? new NpgsqlConnection(PostgresMeetingPlace.Lasting(store.ConnectionString))
-            : new SqliteConnection(new SqliteConnectionStringBuilder(store.ConnectionString) { Pooling = false }.ConnectionString);
-        try
+        if (!store.IsPostgres) Directory.CreateDirectory(Path.GetDirectoryName(PathOf(store))!);
+        await using var db = await store.OpenAsync(store.IsPostgres ? SessionKind.Schema : SessionKind.Writer).ConfigureAwait(false);
+        await (store.IsPostgres
+            ? PostgresFitness.ExpectOwnSessionAsync(db, store)
+            : db.RunAsync("PRAGMA journal_mode = WAL; PRAGMA cache_size = -65536")).ConfigureAwait(false);
+        return await prepare(db).ConfigureAwait(false);
+    }
+
+    /// <summary>Waits until no other node prepares the database, and no restore runs. Locks no table.</summary>
+    private static async Task<StoreTransaction> BeginAsync(StoreSession db, StoreAddress store)
+    {
+        var transaction = await db.BeginAsync().ConfigureAwait(false);
+        if (!store.IsPostgres) return transaction;
+        await PostgresHosts.ExpectWritableAsync((NpgsqlConnection)db.Connection).ConfigureAwait(false);
+        await db.RunAsync($"SELECT pg_advisory_xact_lock({TablesLock})").ConfigureAwait(false);
+        return transaction;
+    }
+
+    private static async Task RefuseUnfitAsync(StoreSession db, StoreAddress store)
+    {
+        var place = StoreLocation.Describe(store);
+        if (await Migrations.ExistsAsync(db, store, HalfRestored).ConfigureAwait(false))
+            throw new ClusterStartException($"A restore into {place} has not come to its end. Drop that schema, and restore again.");
+        if (await Migrations.ExistsAsync(db, store, "ac_cluster").ConfigureAwait(false))
         {
-            if (!store.IsPostgres) Directory.CreateDirectory(Path.GetDirectoryName(PathOf(store))!);
-            await connection.OpenAsync().ConfigureAwait(false);
-            if (store.IsPostgres) return connection;
-            await using var set = connection.CreateCommand();
-            set.CommandText = "PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA cache_size = -65536";
-            await set.ExecuteNonQueryAsync().ConfigureAwait(false);
-            return connection;
+            if (await db.CountAsync($"SELECT coalesce(max(schema_version), 1) FROM {store.Table("ac_cluster")}").ConfigureAwait(false) is var version and > NodeSchema.Version)
+            {
+                throw new ClusterStartException(
+                    $"{place} has schema version {version}; this build knows up to {NodeSchema.Version}. Start the newer release that wrote it, or name another store.");
+            }
         }
-        catch
+        else if (store.IsPostgres && !await new FormerStore(store, db).IsThereAsync().ConfigureAwait(false))
         {
-            await connection.DisposeAsync().ConfigureAwait(false);
-            throw;
+            await PostgresFitness.ExpectUnicodeAsync(db, store).ConfigureAwait(false);
         }
     }
 

@@ -1,3 +1,5 @@
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
 using ActorCluster.Events;
 using MailKit.Net.Smtp;
 using MailKit.Security;
@@ -28,15 +30,34 @@ internal sealed class MailChannel(MailOptions options) : IChannel
 
         var server = options.ServerUrl!;
         var safety = server.Scheme == "smtps" ? SecureSocketOptions.SslOnConnect
+            : options.RootCertificate.Length > 0 ? SecureSocketOptions.StartTls
             : server.IsLoopback ? SecureSocketOptions.None
             : options.User.Length > 0 ? SecureSocketOptions.StartTls
             : SecureSocketOptions.StartTlsWhenAvailable;
         using var client = new Client();
+        if (options.RootCertificate.Length > 0)
+        {
+            client.CheckCertificateRevocation = false; // A private authority seldom publishes a list that can be reached.
+            client.ServerCertificateValidationCallback = (_, certificate, sent, errors) => IsTrusted(certificate, sent, errors);
+        }
+
         await client.ConnectAsync(server.IdnHost, Math.Max(0, server.Port), safety, cancel).ConfigureAwait(false);
         if (options.User.Length > 0) await client.AuthenticateAsync(options.User, options.Password, cancel).ConfigureAwait(false);
         await client.SendAsync(mail, cancel).ConfigureAwait(false);
         await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(false);
         return client.Refusal;
+    }
+
+    /// <summary>The name must match, and the chain must end at one of the configured certificates.</summary>
+    private bool IsTrusted(X509Certificate? certificate, X509Chain? sent, SslPolicyErrors errors)
+    {
+        if (certificate is not X509Certificate2 shown || (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) != 0) return false;
+        using var chain = new X509Chain();
+        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
+        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
+        chain.ChainPolicy.CustomTrustStore.AddRange(options.ReadRoots());
+        if (sent is not null) chain.ChainPolicy.ExtraStore.AddRange(sent.ChainPolicy.ExtraStore);
+        return chain.Build(shown);
     }
 
     private sealed class Client : SmtpClient

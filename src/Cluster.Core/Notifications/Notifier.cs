@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using ActorCluster.Controller;
+using ActorCluster.Diagnosis;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
 using ActorCluster.Nodes;
@@ -45,20 +46,32 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
     public async Task WatchStoreAsync(NodeLife life, Func<bool> isFirst, Chronicle chronicle, CancellationToken stop)
     {
         var node = life.Self.Name;
-        for (; ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
+        for (var since = Stopwatch.GetTimestamp(); ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
         {
-            var since = life.ReadAt;
-            if (life.StoreFault is not { } fault || Stopwatch.GetElapsedTime(since) < options.Gather || !isFirst()) continue;
-            var away = ClusterEvent.New(ClusterEvent.Store, node, $"The store does not answer {node}: {OneLine.Of(fault)}") with { At = time.GetUtcNow() };
+            if (Trouble() is not { } trouble)
+            {
+                since = Stopwatch.GetTimestamp();
+                continue;
+            }
+
+            if (life.StoreFault is not null) since = Math.Min(since, life.ReadAt);
+            if (Stopwatch.GetElapsedTime(since) < options.Gather || (life.StoreFault is not null && !isFirst())) continue;
+            var away = ClusterEvent.New(ClusterEvent.Store, node, trouble) with { At = time.GetUtcNow() };
             using var back = CancellationTokenSource.CreateLinkedTokenSource(stop);
             var telling = Task.WhenAll(_channels.Where(c => KindsOf(c).Contains(ClusterEvent.Store)).Select(c => InsistAsync(c, [away], back.Token)));
-            while (life.StoreFault is not null) await Task.Delay(LookEvery, stop).ConfigureAwait(false);
+            while (Trouble() is not null) await Task.Delay(LookEvery, stop).ConfigureAwait(false);
             await back.CancelAsync().ConfigureAwait(false);
             await telling.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             _failures.Clear();
             chronicle.Tell(ClusterEvent.New(ClusterEvent.Store, node, $"The store answers {node} again, after {Stopwatch.GetElapsedTime(since).TotalSeconds:0} s"));
             await Task.Delay(options.Pause, stop).ConfigureAwait(false);
+            since = Stopwatch.GetTimestamp();
         }
+
+        // Failed writes and damage are seen only by the nodes that meet them, so each of those tells.
+        string? Trouble() => life.StoreFault is { } fault
+            ? $"The store does not answer {node}: {OneLine.Of(fault)}"
+            : WriteWatch.FindingsOf(line.Store.Health).Select(finding => $"{node}: {OneLine.Of(finding.Text)}").FirstOrDefault();
     }
 
     private async Task TellAsync(IChannel channel, CancellationToken stop)

@@ -1,5 +1,7 @@
 using System.Buffers.Text;
 using System.Net.Mail;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using ActorCluster.Downing;
 using ActorCluster.Events;
@@ -53,6 +55,12 @@ public sealed class MailOptions
     /// <summary>Of that user.</summary>
     public string Password { get; set; } = "";
 
+    /// <summary>
+    /// Path of the certificate (PEM or DER) of the authority that signed the server's, for a relay with a private one. TLS is then required. Empty,
+    /// the default: the machine's authorities are trusted.
+    /// </summary>
+    public string RootCertificate { get; set; } = "";
+
     /// <summary>Which are told, separated by commas; all by default.</summary>
     public string Events { get; set; } = string.Join(',', ClusterEvent.Kinds);
 
@@ -67,6 +75,22 @@ public sealed class MailOptions
         if (From.Length > 0 && !IsAddress(From)) yield return $"Mail:From is '{OneLine.Of(From)}'; give one address.";
         if (ServerUrl is not { Scheme: "smtp" or "smtps", UserInfo: "", Host.Length: > 0 })
             yield return "Mail:Server names no server; give smtp://host:port or smtps://host:port, and User and Password beside it.";
+        if (RootCertificate.Length > 0 && ReadRoots().Count == 0) yield return $"Mail:RootCertificate is '{RootCertificate}'; give a readable file with a certificate.";
+    }
+
+    /// <summary>Empty where the file cannot be read.</summary>
+    internal X509Certificate2Collection ReadRoots()
+    {
+        var roots = new X509Certificate2Collection();
+        try
+        {
+            roots.ImportFromPemFile(RootCertificate);
+            return roots.Count > 0 ? roots : [X509CertificateLoader.LoadCertificateFromFile(RootCertificate)];
+        }
+        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or CryptographicException)
+        {
+            return [];
+        }
     }
 
     private static bool IsAddress(string text) => !text.Any(char.IsControl) && MailAddress.TryCreate(text, out _) && MimeKit.MailboxAddress.TryParse(text, out _);

@@ -23,8 +23,9 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
     /// <exception cref="ArgumentException">It cannot be asked so.</exception>
     public Deed Read(string action, Asked asked) => action switch
     {
-        "drain" => Drain(Member(asked, "node").Name, TimeSpan.FromSeconds(asked.Number("within", (long)Drains.Longest.TotalSeconds) ?? 0)),
+        "drain" => Drain(Member(asked, "node").Name, asked.Time("within", Drains.Longest) ?? TimeSpan.Zero),
         "undrain" => Drain(Member(asked, "node").Name, null),
+        "forget" => Forget(asked.Needed("node")),
         "mode" => Mode(Member(asked, "node").Name, asked.Choice<NodeMode>("mode")),
         "settings" => Set(asked.Values),
         "switch" => Switch(asked["controller"], Member(asked, "to").Name, asked.Number("term", long.MaxValue)),
@@ -35,7 +36,7 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
         "cancel" when asked["id"].Length == 0 && asked["kind"] is { Length: > 0 } kind => ($"cancel jobs {kind}", () => CancelAllAsync(kind.ToLowerInvariant())),
         "cancel" => Change(action, asked.Id("id"), jobs.CancelAsync),
         "retry" => Change(action, asked.Id("id"), jobs.RetryAsync),
-        _ => throw new ArgumentException($"There is no action '{action}'; there are drain, undrain, mode, settings, switch, move, submit, cancel and retry."),
+        _ => throw new ArgumentException($"There is no action '{action}'; there are drain, undrain, forget, mode, settings, switch, move, submit, cancel and retry."),
     };
 
     public static string WordsFor(IEnumerable<KeyValuePair<string, string?>> changes) => string.Join(", ", changes.Select(c => c.Value is null ? $"reset {c.Key}" : $"set {c.Key}={c.Value}"));
@@ -47,6 +48,13 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
         await (within is { } time ? drains.DrainAsync(name, time) : drains.TakeBackAsync(name)).ConfigureAwait(false) is (false, var reason)
             ? new(false, reason)
             : new(true, within is null ? $"{name} takes its share again." : $"{name} is being emptied."));
+
+    private Deed Forget(string name) => ($"forget {name}", async () =>
+    {
+        var outcome = await node.Duties.Desk.TransactAsync(db => RetiredNode.ForgetAsync(db, node.Store, name)).ConfigureAwait(false);
+        node.Life?.Wake();
+        return outcome;
+    });
 
     /// <summary>Whoever was in controller mode before becomes a worker.</summary>
     private Deed Mode(string name, NodeMode mode) => ($"mode {name} {mode}", () => SetAsync(

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorCluster.Hosting;
 
 namespace ActorCluster.Operating;
 
@@ -15,8 +16,14 @@ internal sealed record Asked(IReadOnlyDictionary<string, string?> Values)
 
     public long? Number(string name, long most) =>
         this[name].Length == 0 ? null
-        : long.TryParse(this[name], NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= most ? number
+        : long.TryParse(TypedValues.Ungrouped(this[name]), NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= most ? number
         : throw new ArgumentException($"{name} is '{this[name]}'; give 0 to {most}.");
+
+    /// <summary>A number of seconds, or a time with a unit.</summary>
+    public TimeSpan? Time(string name, TimeSpan most) =>
+        TypedValues.Duration(this[name]) is not { } time ? Number(name, (long)most.TotalSeconds) is { } seconds ? TimeSpan.FromSeconds(seconds) : null
+        : time <= most ? time
+        : throw new ArgumentException($"{name} is '{this[name]}'; give up to {most.TotalDays} days.");
 
     public Guid Id(string name) => Guid.TryParse(Needed(name), out var id) ? id : throw new ArgumentException($"{name} is '{this[name]}'; give a job's whole id.");
 

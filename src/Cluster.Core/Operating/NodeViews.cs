@@ -46,6 +46,25 @@ internal sealed class NodeViews(ClusterNode node, StoreSession db)
         };
     }
 
+    /// <summary>What one node still carries, with the shards of all regions as they report them now.</summary>
+    public async Task<JsonObject> LoadAsync(string name)
+    {
+        await node.Life!.LookAsync().ConfigureAwait(false); // A drain may have been ordered a moment ago.
+        var life = node.Life.Roster.In.LastOrDefault(l => l.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+        var regions = node.Shards!.Latest().Shards.Where(region => region.Node.ToString() == life?.Address).ToList();
+        var shards = regions.Sum(region => region.Count);
+        var conferences = (await new MediaRoomTable(node.Store, db).RoomsAsync().ConfigureAwait(false)).Count(room => room.Life == life?.Id);
+        var jobs = (await new JobLedger(node.Store, db).HeldAsync().ConfigureAwait(false)).Count(job => job.Life == life?.Id);
+        return new()
+        {
+            ["drains"] = life?.FreeBy is not null,
+            ["shards"] = shards,
+            ["conferences"] = conferences,
+            ["jobs"] = jobs,
+            ["empty"] = life is null || (regions.Count > 0 && shards + conferences + jobs == 0),
+        };
+    }
+
     /// <summary>Of each name the life that matters most.</summary>
     private static IEnumerable<Life> Lives(ClusterNode node) => (node.Life?.Roster.Lives ?? [])
         .OrderByDescending(l => (l.State == LifeState.In, l.State != LifeState.Out, l.Place)).DistinctBy(l => l.Name).OrderBy(l => l.Name, StringComparer.Ordinal);

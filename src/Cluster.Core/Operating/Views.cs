@@ -17,6 +17,7 @@ internal sealed class Views(ClusterNode node, StoreSession db, Asked asked)
     public async Task<JsonObject> OfAsync(string view) => view switch
     {
         "nodes" => await new NodeViews(node, db).ReadAsync().ConfigureAwait(false),
+        "load" => await new NodeViews(node, db).LoadAsync(asked.Needed("node")).ConfigureAwait(false),
         "rooms" => await new RoomViews(node, db, asked, _most).RoomsAsync().ConfigureAwait(false),
         "conferences" => await new RoomViews(node, db, asked, _most).ConferencesAsync().ConfigureAwait(false),
         "jobs" => await JobsAsync(new JobLedger(node.Store, db)).ConfigureAwait(false),

@@ -7,6 +7,10 @@ internal static class JournalSchema
     public const string Snapshots = "ac_snapshot";
     public const string Tags = "ac_tags";
 
+    /// <summary>Whether a persistence id is that of a room or a conference, and not of the application's own actors.</summary>
+    public static bool IsOfARoom(string id) =>
+        id.IndexOf('/', StringComparison.Ordinal) is > 0 and var end && id.AsSpan(0, end) is "room" or "private" or "direct" or "conference";
+
     /// <summary>Statements that make what is missing and leave what is there. Run them in order, under a lock that no other node holds: even "if not exists" fails where two do it at once.</summary>
     /// <remarks>The unique key on a journal's numbers is what lets only one of two owners go on.</remarks>
     public static IReadOnlyList<string> Statements(StoreAddress store)

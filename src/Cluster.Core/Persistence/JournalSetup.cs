@@ -3,6 +3,7 @@ using Akka.Configuration;
 using Akka.Hosting;
 using Akka.Persistence.Sql.Config;
 using LinqToDB;
+using LinqToDB.DataProvider.PostgreSQL;
 
 namespace ActorCluster.Persistence;
 
@@ -61,6 +62,20 @@ internal static class JournalSetup
                   }
                 }
               }
+              query.journal.actorcluster {
+                class = "{{typeof(ClusterReadJournal.Provider).AssemblyQualifiedName}}"
+                plugin-id = "{{ClusterReadJournal.Identifier}}"
+                write-plugin = "{{Journal}}"
+                provider-name = "{{(store.IsPostgres ? ProviderName.PostgreSQL15 : ProviderName.SQLiteMS)}}"
+                read-isolation-level = {{reads}}
+                max-concurrent-queries = 4
+                default {
+                  {{schema}}
+                  journal.table-name = "{{JournalSchema.Journal}}"
+                  journal.use-writer-uuid-column = off
+                  tag.table-name = "{{JournalSchema.Tags}}"
+                }
+              }
               snapshot-store {
                 plugin = "{{Snapshots}}"
                 actorcluster {
@@ -82,9 +97,11 @@ internal static class JournalSetup
     private static void AddTo(MultiDataOptionsSetup setup, StoreAddress store)
     {
         var options = store.IsPostgres
-            ? new DataOptions().UseConnectionString(ProviderName.PostgreSQL15, store.ConnectionString)
+            ? new DataOptions().UseProvider(ProviderName.PostgreSQL15)
+                .UseConnectionFactory(PostgreSQLTools.GetDataProvider(PostgreSQLVersion.v15), _ => store.Postgres.FromPool())
             : new DataOptions().UseConnectionString(ProviderName.SQLiteMS, store.ConnectionString).UseInterceptor(new SqliteConnections());
         setup.AddDataOptions(Journal, options);
         setup.AddDataOptions(Snapshots, options);
+        setup.AddDataOptions(ClusterReadJournal.Identifier, options);
     }
 }

@@ -26,7 +26,9 @@ internal sealed class JournalStore : Setup
     public static JournalStore Of(ActorSystem system)
     {
         var store = system.Settings.Setup.Get<JournalStore>().Value;
-        if (!store._writer.IsValueCreated) system.RegisterOnTermination(store.Writer.Dispose);
+        if (store._writer.IsValueCreated) return store;
+        system.RegisterOnTermination(store.Writer.Dispose);
+        system.RegisterOnTermination(store.Address.Postgres.Dispose);
         return store;
     }
 

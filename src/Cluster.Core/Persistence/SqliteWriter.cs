@@ -37,7 +37,9 @@ internal sealed class SqliteWriter : IStoreWriter
         {
             _queue.Wait();
             if (_queue.Take() is not { } writes) break;
+            _store.Health.CommitBegins();
             Write(writes);
+            _store.Health.CommitEnded(writes);
             StoreQueue.Tell(writes);
         }
         Close();
@@ -83,7 +85,7 @@ internal sealed class SqliteWriter : IStoreWriter
             foreach (var statement in write.Beside) Run(statement);
             return true;
         }
-        Run(((StatementWork)work).Statement);
+        foreach (var statement in ((StatementWork)work).Statements) Run(statement);
         return true;
     }
 
@@ -113,7 +115,9 @@ internal sealed class SqliteWriter : IStoreWriter
             if (entry.Message.Length > 0) raw.sqlite3_bind_blob(_insert, 6, entry.Message);
             else raw.sqlite3_bind_zeroblob(_insert, 6, 0); // An empty span has no address, which SQLite takes for NULL.
             if (Step(_insert!) == UniqueFault) return false;
-            foreach (var tag in entry.Tags ?? [])
+            if (entry.Tags is null) continue;
+            raw.sqlite3_bind_int64(_tag, 4, raw.sqlite3_last_insert_rowid(_connection!.Handle)); // Now: each tag's row changes it.
+            foreach (var tag in entry.Tags)
             {
                 raw.sqlite3_bind_text(_tag, 1, tag);
                 raw.sqlite3_bind_text(_tag, 2, write.Id);
@@ -141,7 +145,7 @@ internal sealed class SqliteWriter : IStoreWriter
         _connection.Open();
         Run("PRAGMA busy_timeout=2000; PRAGMA synchronous=FULL; PRAGMA secure_delete=ON"); // Whoever writes without the turnstile: a backup, a node that registers.
         _insert = Prepare($"INSERT INTO {JournalSchema.Journal}(persistence_id, sequence_number, created, identifier, manifest, message, deleted) VALUES(?1, ?2, ?3, ?4, ?5, ?6, 0)");
-        _tag = Prepare($"INSERT OR IGNORE INTO {JournalSchema.Tags}(ordering_id, tag, persistence_id, sequence_nr) VALUES(last_insert_rowid(), ?1, ?2, ?3)");
+        _tag = Prepare($"INSERT OR IGNORE INTO {JournalSchema.Tags}(ordering_id, tag, persistence_id, sequence_nr) VALUES(?4, ?1, ?2, ?3)");
         _find = Prepare($"SELECT 1 FROM {JournalSchema.Journal} WHERE persistence_id=?1 AND sequence_number=?2");
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Persistence;
 
@@ -11,6 +12,11 @@ internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, st
     /// <summary>Awaited before each use. By it the test kit takes the store from one node of a process: it throws then, or lets the node wait.</summary>
     public Func<Task> Reach { get; init; } = static () => Task.CompletedTask;
 
+    /// <summary>The connections of whoever has this address: each node has its own. For PostgreSQL only.</summary>
+    public PostgresConnections Postgres { get; } = new(ConnectionString, Schema);
+
+    public StoreHealth Health { get; } = new();
+
     /// <summary>The store's own clock as SQL asks it, in milliseconds since 1970.</summary>
     public string NowMs => IsPostgres ? "CAST(extract(epoch FROM statement_timestamp()) * 1000 AS BIGINT)" : "CAST(unixepoch('subsec') * 1000 AS BIGINT)";
 
@@ -22,4 +28,27 @@ internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, st
 
     /// <summary>A table's name as SQL takes it.</summary>
     public string Table(string name) => IsPostgres ? $"\"{Schema.Replace("\"", "\"\"", StringComparison.Ordinal)}\".{name}" : name;
+
+    /// <summary>Opens a session of one's own. The caller disposes it.</summary>
+    public async Task<StoreSession> OpenAsync(SessionKind kind, SqliteOpenMode mode = SqliteOpenMode.ReadWriteCreate)
+    {
+        if (IsPostgres) return await Postgres.OpenAsync(kind).ConfigureAwait(false);
+        var text = new SqliteConnectionStringBuilder(ConnectionString) { Pooling = false, Mode = mode };
+        // SQLite's own wait for a busy file comes on top of the driver's.
+        var db = new StoreSession(new SqliteConnection(text.ConnectionString), null, Math.Max(0, kind.StatementSeconds - 1));
+        try
+        {
+            db.Connection.Open();
+            await db.RunAsync($"PRAGMA busy_timeout = {(kind.StatementSeconds > 0 ? 1_000 : 5_000)}").ConfigureAwait(false);
+            return db;
+        }
+        catch
+        {
+            await db.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    /// <summary>Never the connection string, which may hold a password.</summary>
+    public override string ToString() => IsPostgres ? $"PostgreSQL, schema {Schema}" : "SQLite";
 }

@@ -1,7 +1,4 @@
-using System.Data.Common;
 using ActorCluster.Nodes;
-using Microsoft.Data.Sqlite;
-using Npgsql;
 
 namespace ActorCluster.Persistence;
 
@@ -10,8 +7,6 @@ namespace ActorCluster.Persistence;
 /// <param name="opened">Run on each new connection.</param>
 internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? opened = null) : IAsyncDisposable
 {
-    private const int SecondsMax = 3;
-
     private readonly SemaphoreSlim _turn = new(1);
     private readonly WriteTurn _writers = new(store);
     private StoreSession? _session;
@@ -27,10 +22,12 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
         {
             await store.Reach().ConfigureAwait(false);
             ObjectDisposedException.ThrowIf(_isClosed, this);
+            if (_session is { IsUsable: false }) await CloseAsync().ConfigureAwait(false);
             return await call(_session ?? await OpenAsync().ConfigureAwait(false)).ConfigureAwait(false);
         }
         catch (Exception cause) when (StoreAwayException.IsCause(cause))
         {
+            store.Health.Saw(cause);
             await CloseAsync().ConfigureAwait(false);
             throw new StoreAwayException(cause.Message, cause);
         }
@@ -52,8 +49,8 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
     /// <exception cref="StoreAwayException">The store did not answer; it may be written.</exception>
     public Task<T> TransactAsync<T>(Func<StoreSession, Task<T>> work) => WriteAsync(db => Task.Run(async () => // On a thread that SQLite's driver may block.
     {
-        await using var transaction = await db.Connection.BeginTransactionAsync().ConfigureAwait(false);
-        var result = await work(new StoreSession(db.Connection, transaction, SecondsMax)).ConfigureAwait(false);
+        await using var transaction = await db.BeginAsync().ConfigureAwait(false);
+        var result = await work(db).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return result;
     }));
@@ -76,19 +73,14 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
 
     private async Task<StoreSession> OpenAsync()
     {
-        DbConnection connection = store.IsPostgres
-            ? new NpgsqlConnection(PostgresMeetingPlace.Lasting(store.ConnectionString))
-            : new SqliteConnection(new SqliteConnectionStringBuilder(store.ConnectionString) { Pooling = false, DefaultTimeout = SecondsMax - 1 }.ConnectionString);
-        var db = _session = new StoreSession(connection, null, store.IsPostgres ? SecondsMax : SecondsMax - 1); // SQLite's own patience comes on top.
-        await connection.OpenAsync().ConfigureAwait(false);
-        if (!store.IsPostgres) await db.RunAsync("PRAGMA busy_timeout = 1000").ConfigureAwait(false);
+        var db = _session = await store.OpenAsync(SessionKind.Prompt).ConfigureAwait(false);
         if (opened is not null) await opened(db).ConfigureAwait(false);
         return db;
     }
 
     private async Task CloseAsync()
     {
-        if (_session is not null) await _session.Connection.DisposeAsync().ConfigureAwait(false);
+        if (_session is not null) await _session.DisposeAsync().ConfigureAwait(false);
         _session = null;
     }
 }

@@ -4,47 +4,28 @@ using Npgsql;
 
 namespace ActorCluster.Persistence;
 
-/// <summary>Reads the store beside whoever writes it. Thread-safe.</summary>
-internal sealed class StoreReader : IAsyncDisposable
+/// <summary>Reads the store beside whoever writes it; on PostgreSQL through the node's pool. Thread-safe.</summary>
+/// <param name="store">Which.</param>
+/// <param name="connectionsMax">How much of the pool this reader may take; null for all of it.</param>
+internal sealed class StoreReader(StoreAddress store, int? connectionsMax = null)
 {
-    private readonly StoreAddress _store;
-    private readonly NpgsqlDataSource? _postgres;
-    private readonly SemaphoreSlim _readers = new(2); // SQLite's driver blocks its thread.
+    private const int SqliteReaders = 2; // Its driver blocks a thread.
 
-    /// <param name="store">Which.</param>
-    /// <param name="connectionsMax">Most connections to PostgreSQL; null: as the connection string says.</param>
-    public StoreReader(StoreAddress store, int? connectionsMax = null)
-    {
-        _store = store;
-        if (!store.IsPostgres) return;
-        var connection = new NpgsqlConnectionStringBuilder(store.ConnectionString);
-        if (connectionsMax is { } most) (connection.MaxPoolSize, connection.MinPoolSize) = (most, 0);
-        _postgres = NpgsqlDataSource.Create(connection);
-    }
+    private readonly SemaphoreSlim _readers = new(store.IsPostgres ? connectionsMax ?? int.MaxValue : SqliteReaders);
 
     /// <exception cref="DbException">The store does not answer.</exception>
     public async Task<T> RunAsync<T>(StoreStatement statement, Func<DbDataReader, Task<T>> read)
     {
-        await _store.Reach().ConfigureAwait(false);
-        if (_postgres is not null)
-        {
-            await using var command = _postgres.CreateCommand();
-            statement.Fill(command);
-            await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
-            return await read(reader).ConfigureAwait(false);
-        }
+        await store.Reach().ConfigureAwait(false);
         await _readers.WaitAsync().ConfigureAwait(false);
         try
         {
-            return await Task.Run(async () =>
-            {
-                await using var connection = new SqliteConnection(_store.ConnectionString);
-                connection.Open();
-                await using var command = connection.CreateCommand();
-                statement.Fill(command);
-                await using var reader = command.ExecuteReader();
-                return await read(reader).ConfigureAwait(false);
-            }).ConfigureAwait(false);
+            return await (store.IsPostgres ? FromPoolAsync(statement, read) : Task.Run(() => FromFileAsync(statement, read))).ConfigureAwait(false);
+        }
+        catch (DbException cause)
+        {
+            store.Health.Saw(cause);
+            throw;
         }
         finally
         {
@@ -61,9 +42,33 @@ internal sealed class StoreReader : IAsyncDisposable
         return rows;
     });
 
-    public ValueTask DisposeAsync()
+    private static async Task<T> ExecuteAsync<T>(DbCommand command, StoreStatement statement, Func<DbDataReader, Task<T>> read)
     {
-        _readers.Dispose();
-        return _postgres?.DisposeAsync() ?? ValueTask.CompletedTask;
+        await using (command)
+        {
+            statement.Fill(command);
+            await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
+            return await read(reader).ConfigureAwait(false);
+        }
+    }
+
+    private async Task<T> FromPoolAsync<T>(StoreStatement statement, Func<DbDataReader, Task<T>> read)
+    {
+        var (pool, left) = await store.Postgres.PoolAsync().ConfigureAwait(false);
+        try
+        {
+            return await ExecuteAsync(pool.CreateCommand(), statement, read).WaitAsync(left).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is OperationCanceledException or ObjectDisposedException)
+        {
+            throw new NpgsqlException("The connection to the database was given up.", cause);
+        }
+    }
+
+    private async Task<T> FromFileAsync<T>(StoreStatement statement, Func<DbDataReader, Task<T>> read)
+    {
+        await using var connection = new SqliteConnection(store.ConnectionString);
+        connection.Open();
+        return await ExecuteAsync(connection.CreateCommand(), statement, read).ConfigureAwait(false);
     }
 }

@@ -58,18 +58,34 @@ internal sealed class EventsWork(string id, IReadOnlyList<JournalEntry> entries,
         Failure = new JournalConflictException($"{Id}: event {Entries[0].Seq} is not the next one of the journal; the actor lives elsewhere, or its journal went back.");
 }
 
-/// <summary>A statement by itself.</summary>
-/// <param name="statement">Which.</param>
-/// <param name="cancel">As above.</param>
-internal sealed class StatementWork(StoreStatement statement, CancellationToken cancel) : StoreWork(cancel)
+/// <summary>Statements that are committed together or not at all.</summary>
+internal sealed class StatementWork : StoreWork
 {
-    public StatementWork(string sql, (string Name, object Value)[] values, CancellationToken cancel)
-        : this(new StoreStatement(sql, values), cancel)
+    /// <param name="statements">One SQL statement each. PostgreSQL's batches refuse more, but only when the commit happens to be shared.</param>
+    /// <param name="cancel">As above.</param>
+    public StatementWork(IReadOnlyList<StoreStatement> statements, CancellationToken cancel)
+        : base(cancel)
+    {
+        if (statements.Any(statement => statement.Sql.Contains(';', StringComparison.Ordinal)))
+            throw new ArgumentException("Give each SQL statement by itself.", nameof(statements));
+        Statements = statements;
+    }
+
+    public StatementWork(StoreStatement statement, CancellationToken cancel)
+        : this([statement], cancel)
     {
     }
 
-    /// <inheritdoc />
-    public override int Rows => 1;
+    public StatementWork(string sql, (string Name, object Value)[] values, CancellationToken cancel)
+        : this([new StoreStatement(sql, values)], cancel)
+    {
+    }
 
-    public StoreStatement Statement { get; } = statement;
+    /// <summary>How many rows it is expected to change.</summary>
+    public int Weight { get; init; } = 1;
+
+    /// <inheritdoc />
+    public override int Rows => Weight;
+
+    public IReadOnlyList<StoreStatement> Statements { get; }
 }

@@ -4,7 +4,7 @@ using ActorCluster.Persistence;
 namespace ActorCluster.Presence;
 
 /// <summary>What people say of themselves and when they were seen last, for longer than a bucket lives. Thread-safe.</summary>
-internal sealed class PresenceStore : IAsyncDisposable
+internal sealed class PresenceStore
 {
     private const string Table = "ac_person";
 
@@ -44,6 +44,4 @@ internal sealed class PresenceStore : IAsyncDisposable
 
     /// <summary>He was there until then; what he says of himself stays.</summary>
     public StoreStatement Seen(string user, long atUnixMs) => new(_seen, ("user", user), ("bucket", PresenceRegion.BucketOf(user)), ("seen", atUnixMs));
-
-    public ValueTask DisposeAsync() => _reader.DisposeAsync();
 }

@@ -11,12 +11,12 @@ namespace ActorCluster.Shards;
 /// <summary>How shard regions are set up here.</summary>
 internal static class ShardRegions
 {
-    /// <summary>Settings of sharding, to stand behind the program's.</summary>
-    public static Config Config { get; } = ConfigurationFactory.ParseString(
+    /// <summary>Where we differ from Akka's defaults. Akka reads several of these for the whole system only.</summary>
+    public static Config Tuning { get; } = ConfigurationFactory.ParseString(
         """
         akka.cluster.sharding {
-          state-store-mode = ddata
-          remember-entities = off
+          # The application's regions share our replicator, which keeps nothing on disk; the journal keeps what they remember.
+          remember-entities-store = eventsourced
           # What a new node or a coordinator that moved waits for is asked again soon.
           retry-interval = 200 ms
           coordinator-failure-backoff = 500 ms
@@ -31,11 +31,13 @@ internal static class ShardRegions
             notify-subscribers-interval = 100 ms
             # Where the coordinator and whoever has its last entries go at the same time, the others know what they had heard by then.
             gossip-interval = 500 ms
-            durable.keys = []
           }
         }
         akka.cluster.singleton.hand-over-retry-interval = 200 ms
-        """)
+        """);
+
+    /// <summary>Settings of sharding, to stand behind the program's.</summary>
+    public static Config Config { get; } = Tuning
         .WithFallback(ClusterSharding.DefaultConfig())
         .WithFallback(DistributedData.DefaultConfig())
         .WithFallback(ClusterSingleton.DefaultConfig());

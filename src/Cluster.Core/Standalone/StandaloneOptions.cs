@@ -27,7 +27,7 @@ internal sealed partial class StandaloneOptions
             }
         }
         var options = new StandaloneOptions();
-        var (unread, _) = ClusterOptionsBinder.Bind(options, new ConfigurationBuilder().AddInMemoryCollection(values).Build().GetSection("Cluster"));
+        var unread = ClusterOptionsBinder.Bind(options, new ConfigurationBuilder().AddInMemoryCollection(values).Build().GetSection("Cluster")).Faults;
         string[] faults = [.. unread, .. ClusterOptionsValidator.Store(options.Store), .. DowningOptionsValidator.Faults(options.Downing, [])];
         return faults.Length == 0 ? options : throw new ConfigurationException(Spelled(string.Join('\n', faults)));
     }

@@ -41,7 +41,7 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         try
         {
             var isTold = false;
-            await StorePreparation.RunAsync(store, NodeSchema.Statements(store), reason =>
+            await StorePreparation.RunAsync(store, [NodeSchema.First], reason =>
             {
                 if (!isTold) _log.Waits(reason);
                 isTold = true;

@@ -56,7 +56,7 @@ internal sealed class AccountDesk(Accounts accounts, Throttle throttle)
             return AccountAnswer.Refuse(StatusCodes.Status401Unauthorized, "No account has this name and this password.");
         }
         throttle.Forget(source, tried);
-        if (match == PasswordVerificationResult.SuccessRehashNeeded) accounts.SetPassword(account.Name, s_hasher.HashPassword(account, password));
+        if (match == PasswordVerificationResult.SuccessRehashNeeded) account = accounts.Rehash(account, s_hasher.HashPassword(account, password));
         if (order.Code is not { Length: > 0 } code || account.IsAdmin) return AccountAnswer.For(account);
         if (accounts.Promote(account.Name, code)) return AccountAnswer.For(account with { IsAdmin = true });
         throttle.Fail(source);

@@ -4,12 +4,15 @@ using System.Security.Claims;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Threading.RateLimiting;
+using ActorCluster.Sessions;
 using Microsoft.AspNetCore.Authentication;
 
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>What the sign-in page asks, under <c>/account</c>.</summary>
-internal sealed class AccountRoutes(AccountDesk desk, FirstAdminWatch firstAdmin, SignInOptions options, ProxySignIn proxy, ILogger<AccountRoutes> log) : IDisposable
+internal sealed class AccountRoutes(
+    AccountDesk desk, SessionTable sessions, IClientSessions clients, FirstAdminWatch firstAdmin, SignInOptions options, ProxySignIn proxy,
+    ILogger<AccountRoutes> log) : IDisposable
 {
     private const int BodyBytesMax = 4_096;
     private const int WaitingMax = 64;
@@ -47,6 +50,22 @@ internal sealed class AccountRoutes(AccountDesk desk, FirstAdminWatch firstAdmin
     private async Task SignOutAsync(HttpContext context)
     {
         if (await IsRefusedAsync(context)) return;
+        if ((await context.AuthenticateAsync(SignInSetup.Cookie)).Principal is { } user && SessionCheck.SessionOf(user) is { } session)
+        {
+            try
+            {
+                sessions.End(session);
+            }
+            catch (IOException cause)
+            {
+                log.AccountsAway(cause.Message);
+                await RefuseAsync(context, StatusCodes.Status503ServiceUnavailable, "The session cannot be ended now. Try again in a moment.");
+                return;
+            }
+
+            _ = clients.DisconnectSessionAsync(user.Identity!.Name!, session); // A node that misses this finds it in the database.
+        }
+
         await context.SignOutAsync(SignInSetup.Cookie);
         await AnswerAsync(context, new ClaimsPrincipal());
     }
@@ -86,7 +105,7 @@ internal sealed class AccountRoutes(AccountDesk desk, FirstAdminWatch firstAdmin
                 await RefuseAsync(context, answer.Status, answer.Reason);
                 return;
             }
-            var person = Person.Of(account.Name, account.IsAdmin, "password");
+            var person = Person.Of(account.Name, account.IsAdmin, "password", signsIn ? sessions.Begin(account.Name, account.Password) : null);
             if (signsIn) await context.SignInAsync(SignInSetup.Cookie, person, new AuthenticationProperties { IsPersistent = true });
             await AnswerAsync(context, person);
         }

@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>The accounts, in the cluster's database.</summary>
-internal sealed class Accounts(SampleStore store)
+internal sealed class Accounts(SampleStore store, TimeProvider time)
 {
     private const int CodeLength = 12;
     private const string CodeLetters = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"; // None that looks like another.
@@ -30,6 +30,7 @@ internal sealed class Accounts(SampleStore store)
         if (code.Length > 0 && !Spend(db, code)) return Outcome.WrongCode;
         account = account with { IsAdmin = account.IsAdmin || code.Length > 0 };
         if (!Insert(db, account, null)) return Outcome.Taken;
+        SessionTable.NoteCredential(db, account.Name, since: time.GetUtcNow().ToUnixTimeSeconds(), time.GetUtcNow());
         if (account.IsAdmin) db.Run("INSERT INTO sample_first_admin VALUES(1, '') ON CONFLICT(one) DO UPDATE SET code = ''"); // There is an admin: nobody needs the code.
         db.Commit();
         return Outcome.Done;
@@ -46,10 +47,16 @@ internal sealed class Accounts(SampleStore store)
         return true;
     }
 
-    public void SetPassword(string name, string hash)
+    /// <summary>Replaces a password's hash by a stronger one, unless the account was reset or locked meanwhile.</summary>
+    public Account Rehash(Account account, string hash)
     {
         using var db = store.Open();
-        db.Run("UPDATE sample_account SET password = @password WHERE name = @name", ("name", name), ("password", hash));
+        db.Begin();
+        const string Sql = "UPDATE sample_account SET password = @after WHERE name = @name AND password = @before";
+        if (db.Run(Sql, ("name", account.Name), ("before", account.Password), ("after", hash)) == 0) return account;
+        SessionTable.Rehashed(db, account.Name, account.Password!, hash);
+        db.Commit();
+        return account with { Password = hash };
     }
 
     /// <summary>The name of somebody whom an OpenID provider knows by <paramref name="subject"/>: given at the first sign-in, the same for ever.</summary>

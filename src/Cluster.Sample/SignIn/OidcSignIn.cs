@@ -1,4 +1,3 @@
-using System.Data.Common;
 using System.Security.Claims;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
@@ -27,19 +26,27 @@ internal static class OidcSignIn
         // The answer as a link, not as a form of a foreign page: with that the browser would keep back the cookies, which are SameSite=Lax.
         options.ResponseMode = OpenIdConnectResponseMode.Query;
         foreach (var cookie in (CookieBuilder[])[options.CorrelationCookie, options.NonceCookie]) (cookie.SameSite, cookie.SecurePolicy) = (SameSiteMode.Lax, CookieSecurePolicy.Always);
+        foreach (var scope in settings.Scopes.Except(options.Scope).ToList()) options.Scope.Add(scope);
         options.CallbackPath = CallbackPath;
         options.MapInboundClaims = false;
         options.GetClaimsFromUserInfoEndpoint = true;
         foreach (var claim in s_names) options.ClaimActions.MapUniqueJsonKey(claim, claim);
         if (settings.Admin is { } rule) options.ClaimActions.MapJsonKey(rule.Name, rule.Name);
+        options.Events.OnRedirectToIdentityProvider = async context =>
+        {
+            // Some providers send a claim only to a scope of its name, and refuse scopes that they do not list.
+            var provider = await context.Options.ConfigurationManager!.GetConfigurationAsync(context.HttpContext.RequestAborted);
+            if (settings is { Scopes: [], Admin.Name: var claim } && provider.ScopesSupported.Contains(claim) && !options.Scope.Contains(claim))
+                context.ProtocolMessage.Scope += $" {claim}";
+        };
         options.Events.OnTicketReceived = context =>
         {
             try
             {
-                context.Principal = Recognize(context.Principal!, settings, context.HttpContext.RequestServices.GetRequiredService<Accounts>());
+                context.Principal = Recognize(context.Principal!, settings, context.HttpContext);
                 context.Properties!.IsPersistent = true;
             }
-            catch (DbException cause)
+            catch (IOException cause)
             {
                 Log(context.HttpContext).AccountsAway(cause.Message);
                 context.Response.Redirect(SignInPage.WithProblem("accounts"));
@@ -68,7 +75,7 @@ internal static class OidcSignIn
         {
             await context.ChallengeAsync(Scheme, new AuthenticationProperties { RedirectUri = ReturnPath.Of(context.Request.Query["return"]) });
         }
-        catch (Exception cause) when (cause is InvalidOperationException or HttpRequestException or IOException && !context.Response.HasStarted)
+        catch (Exception cause) when (!context.RequestAborted.IsCancellationRequested && !context.Response.HasStarted)
         {
             Log(context).ProviderFailed(settings.Name, cause.Message);
             context.Response.Redirect(SignInPage.WithProblem("provider"));
@@ -76,12 +83,14 @@ internal static class OidcSignIn
     }
 
     /// <summary>The subject is who he is; what else the provider says of him may change, and may be somebody else's.</summary>
-    private static ClaimsPrincipal Recognize(ClaimsPrincipal foreign, OidcOptions settings, Accounts accounts)
+    private static ClaimsPrincipal Recognize(ClaimsPrincipal foreign, OidcOptions settings, HttpContext context)
     {
         var subject = foreign.FindFirst("sub") ?? throw new InvalidOperationException($"{settings.Name} names no subject.");
         var wished = s_names.Select(name => AccountName.Read(foreign.FindFirst(name)?.Value.Split('@')[0].Trim())).FirstOrDefault(read => read.Fault is null).Name ?? "user";
         var isAdmin = settings.Admin is { } rule && foreign.HasClaim(rule.Name, rule.Value);
-        return Person.Of(accounts.NameOf($"{subject.Issuer} {subject.Value}", wished, settings.Name), isAdmin, "oidc");
+        var account = context.RequestServices.GetRequiredService<Accounts>().NameOf($"{subject.Issuer} {subject.Value}", wished, settings.Name);
+        if (settings.Admin is { } missed && foreign.FindFirst(missed.Name) is null) Log(context).NoAdminClaim(settings.Name, missed.Name, account);
+        return Person.Of(account, isAdmin, "oidc", context.RequestServices.GetRequiredService<SessionTable>().Begin(account, password: null));
     }
 
     private static ILogger Log(HttpContext context) => context.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(OidcSignIn));

@@ -13,10 +13,12 @@ internal static class Person
     /// <param name="name">Under which the cluster knows him.</param>
     /// <param name="isAdmin">Whether he has the role <see cref="Admin"/> as well.</param>
     /// <param name="way">How he was signed in.</param>
-    public static ClaimsPrincipal Of(string name, bool isAdmin, string way)
+    /// <param name="session">The id of the session that a cookie is to stand for; null for none.</param>
+    public static ClaimsPrincipal Of(string name, bool isAdmin, string way, string? session = null)
     {
         var identity = new ClaimsIdentity([new Claim(ClaimTypes.Name, name), new Claim(ClaimTypes.Role, User)], way);
         if (isAdmin) identity.AddClaim(new Claim(ClaimTypes.Role, Admin));
+        if (session is not null) identity.AddClaim(new Claim(SessionCheck.Claim, session));
         return new ClaimsPrincipal(identity);
     }
 }

@@ -32,7 +32,7 @@ internal sealed class ProxyOptions
             else if (IPNetwork.TryParse(entry, out var network)) networks.Add(network);
             else return false;
         }
-        _from = [.. networks];
+        _from = [.. _from, .. networks];
         return true;
     }
 

@@ -1,67 +1,45 @@
 using System.Data.Common;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Sample.SignIn;
 
-/// <summary>A connection to the database. Without <see cref="Begin"/>, each statement stands for itself.</summary>
-internal sealed class SampleSession : IDisposable
+/// <summary>A connection to the database whose calls block. Without <see cref="Begin"/>, each statement stands for itself.</summary>
+/// <remarks>Each call throws <see cref="IOException"/> if the database does not answer.</remarks>
+internal sealed class SampleSession(StoreSession db, Action closed) : IDisposable
 {
-    private readonly DbConnection _connection;
-    private DbTransaction? _transaction;
-
-    public SampleSession(DbConnection connection)
-    {
-        _connection = connection;
-        try { connection.Open(); }
-        catch
-        {
-            connection.Dispose();
-            throw;
-        }
-    }
+    private StoreTransaction? _transaction;
 
     /// <summary>Begins a transaction that writes; what is not committed is undone.</summary>
-    public void Begin() => _transaction = _connection.BeginTransaction();
+    public void Begin() => _transaction = Wait(db.BeginAsync());
 
-    public void Commit()
-    {
-        _transaction?.Commit();
-        _transaction?.Dispose();
-        _transaction = null;
-    }
+    public void Commit() => Wait(CommitAsync());
 
     /// <returns>How many rows it changed.</returns>
-    public int Run(string sql, params ReadOnlySpan<(string Name, object? Value)> values)
-    {
-        using var command = Command(sql, values);
-        return command.ExecuteNonQuery();
-    }
+    public int Run(string sql, params (string Name, object? Value)[] values) => Wait(db.RunAsync(sql, values));
 
-    public List<T> Read<T>(Func<DbDataReader, T> row, string sql, params ReadOnlySpan<(string Name, object? Value)> values)
-    {
-        using var command = Command(sql, values);
-        using var reader = command.ExecuteReader();
-        var rows = new List<T>();
-        while (reader.Read()) rows.Add(row(reader));
-        return rows;
-    }
+    public List<T> Read<T>(Func<DbDataReader, T> row, string sql, params (string Name, object? Value)[] values) => Wait(db.ReadAsync(row, sql, values));
 
     public void Dispose()
     {
-        _transaction?.Dispose();
-        _connection.Dispose();
+        db.DisposeAsync().AsTask().GetAwaiter().GetResult();
+        closed();
     }
 
-    private DbCommand Command(string sql, ReadOnlySpan<(string Name, object? Value)> values)
+    public static T Wait<T>(Task<T> call)
     {
-        var command = _connection.CreateCommand();
-        command.CommandText = sql;
-        command.Transaction = _transaction;
-        foreach (var (name, value) in values)
+        try
         {
-            var parameter = command.CreateParameter();
-            (parameter.ParameterName, parameter.Value) = (name, value ?? DBNull.Value);
-            command.Parameters.Add(parameter);
+            return call.GetAwaiter().GetResult();
         }
-        return command;
+        catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
+        {
+            throw new IOException(cause.Message, cause);
+        }
+    }
+
+    private async Task<bool> CommitAsync()
+    {
+        await _transaction!.CommitAsync();
+        return true;
     }
 }

@@ -28,7 +28,7 @@ internal sealed class SignInOptions
         var options = new SignInOptions();
         var faults = new List<string>();
         foreach (var (key, value) in configuration.GetSection(Section).AsEnumerable(makePathsRelative: true).OrderBy(s => s.Key, StringComparer.Ordinal))
-            if (value is { Length: > 0 } && options.Take(key, value.Trim()) is { } fault) faults.Add($"{Section}:{key} is '{(key.EndsWith("Secret", StringComparison.OrdinalIgnoreCase) ? "..." : value)}'; {fault}.");
+            if (value is { Length: > 0 } && options.Take(key, value.Trim()) is { } fault) faults.Add($"{Section}:{key} is '{(key.Contains("Secret", StringComparison.OrdinalIgnoreCase) ? "..." : value)}'; {fault}.");
         faults.AddRange(options.Oidc.Faults().Concat(options.Proxy.Faults()).Select(fault => $"{Section}:{fault}"));
         return faults.Count == 0 ? options : throw new ClusterStartException(string.Join('\n', faults));
     }
@@ -36,14 +36,15 @@ internal sealed class SignInOptions
     /// <returns>What would be right, where this is not.</returns>
     private string? Take(string key, string value)
     {
-        switch (key.ToUpperInvariant())
+        // An entry of an array counts as one more value of its list.
+        switch (key.ToUpperInvariant().TrimEnd("0123456789:".ToCharArray()))
         {
             case "ACCOUNTS":
-                if (!bool.TryParse(value, out var accounts)) return MustBeSwitch;
+                if (TypedValues.Switch(value) is not { } accounts) return MustBeSwitch;
                 Accounts = accounts;
                 return null;
             case "REGISTER":
-                if (!bool.TryParse(value, out var register)) return MustBeSwitch;
+                if (TypedValues.Switch(value) is not { } register) return MustBeSwitch;
                 Register = register;
                 return null;
             case "DOMAIN":
@@ -57,6 +58,12 @@ internal sealed class SignInOptions
                 return null;
             case "OIDC:CLIENTSECRET":
                 Oidc.ClientSecret = value;
+                return null;
+            case "OIDC:CLIENTSECRETFILE" or "OIDC:CLIENTSECRET_FILE":
+                Oidc.ClientSecret = SecretFiles.Read($"{Section}:{key}", value);
+                return null;
+            case "OIDC:SCOPES":
+                Oidc.Scopes = [.. Oidc.Scopes, .. value.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)];
                 return null;
             case "OIDC:NAME":
                 Oidc.Name = value;

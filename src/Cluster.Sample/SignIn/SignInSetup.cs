@@ -1,3 +1,5 @@
+using ActorCluster.Hosting;
+using Akka.Hosting;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.DataProtection;
@@ -13,15 +15,16 @@ internal static class SignInSetup
     public const string Cookie = CookieAuthenticationDefaults.AuthenticationScheme;
 
     /// <param name="services">The server's.</param>
-    /// <param name="configuration">With <c>SignIn</c>, and <c>Cluster</c> for the database and the secret.</param>
-    /// <param name="data">Folder of the database, where no setting names another place.</param>
-    /// <exception cref="Hosting.ClusterStartException">Settings cannot be.</exception>
-    public static void AddSignIn(this IServiceCollection services, IConfiguration configuration, string data)
+    /// <param name="configuration">With <c>SignIn</c>.</param>
+    /// <exception cref="ClusterStartException">Settings cannot be.</exception>
+    public static void AddSignIn(this IServiceCollection services, IConfiguration configuration)
     {
         var options = SignInOptions.From(configuration);
         services.AddSingleton(options);
-        services.AddSingleton(_ => new SampleStore(configuration["Cluster:Store:Postgres"]?.Trim() ?? "", configuration["Cluster:Store:Sqlite"]?.Trim() ?? Path.Combine(data, "cluster.db")));
-        services.AddSingleton(_ => new SecretBox(configuration["Cluster:Secret"]!));
+        services.AddSingleton(provider => new SampleStore(provider.GetRequiredService<ClusterNode>().Store));
+        services.AddSingleton(provider => new SecretBox(provider.GetRequiredService<ClusterNode>().Options.Secret));
+        services.AddSingleton<SessionTable>().AddSingleton<SessionCheck>().AddSingleton<SessionWatch>();
+        services.AddHostedService(provider => provider.GetRequiredService<SessionWatch>());
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<Accounts>().AddSingleton<AccountDesk>().AddSingleton<AccountRoutes>().AddSingleton<CookieKeys>();
         services.AddSingleton<FirstAdminWatch>().AddSingleton<Throttle>().AddSingleton(new ProxySignIn(options.Proxy));
@@ -30,6 +33,8 @@ internal static class SignInSetup
         {
             cookie.Cookie = new SharedCookie(options.Domain) { Name = "actorcluster", HttpOnly = true, SecurePolicy = CookieSecurePolicy.Always, SameSite = SameSiteMode.Lax, IsEssential = true };
             cookie.SlidingExpiration = false; // With it, whoever stays keeps for ever a role that he has lost.
+            cookie.ExpireTimeSpan = SessionTable.Lifetime;
+            cookie.Events.OnValidatePrincipal = context => context.HttpContext.RequestServices.GetRequiredService<SessionCheck>().ValidateAsync(context);
             // Programs ask too: whoever is not let in is told so, and pages know where to sign in.
             cookie.Events.OnRedirectToLogin = context => context.Request.Path.Value is "/cluster" or "/cluster/"
                 ? Results.Redirect("/sign-in.html?return=/cluster").ExecuteAsync(context.HttpContext)
@@ -40,6 +45,13 @@ internal static class SignInSetup
         ShareCookies(services);
     }
 
+    /// <summary>Has the node make the tables of accounts and sessions.</summary>
+    public static AkkaConfigurationBuilder WithAccounts(this AkkaConfigurationBuilder akka)
+    {
+        ClusterNode.Of(akka).Migrations.AddRange(SampleStore.Migrations);
+        return akka;
+    }
+
     /// <summary>Between static files, which are for everybody, and the routes.</summary>
     public static void UseSignIn(this WebApplication app)
     {
@@ -47,7 +59,9 @@ internal static class SignInSetup
         app.Use(proxy.SeeThrough);
         app.UseCookiePolicy(new CookiePolicyOptions { OnAppendCookie = cookie => Fit(cookie.Context, cookie.CookieOptions), OnDeleteCookie = cookie => Fit(cookie.Context, cookie.CookieOptions) });
         app.UseAuthentication();
+        app.Use(SessionCheck.RefuseUnchecked);
         app.Use(proxy.Identify);
+        app.Use((context, next) => context.RequestServices.GetRequiredService<SessionWatch>().WatchAsync(context, next));
         app.UseWhen(context => context.Request.Path == "/ws", gateway => gateway.Use(proxy.ShowBrowser));
         if (app.Services.GetRequiredService<SignInOptions>().Accounts) FirstAdmin.AnnounceAfterStart(app);
 

@@ -48,6 +48,8 @@ export class ClusterClient {
     this.onItems = () => {};
     /** (room, after): what lies between the last item and this one was left out; history() has it. Only where newestMax is given. */
     this.onSkipped = () => {};
+    /** (room, after): the server's database went back. Drop the items after this one; onItems goes on from there with what the room has now. */
+    this.onRewound = () => {};
     /** (room, user): he writes something now. It is told again every 5 s. */
     this.onTyping = () => {};
     /** (): what rooms() answers has changed. After a time without a connection ask again in any case. */
@@ -268,6 +270,7 @@ export class ClusterClient {
       else if (effect.reset) effect.reset.reject(new ClusterClientError('ClientReset', `Whether '${effect.reset.kind}' took effect is unknown: the session was lost.`));
       else if (effect.deliver) this.#raise(() => this.#listenerOf(effect.deliver.room).onItems(effect.deliver.items));
       else if (effect.skip) this.#raise(() => this.onSkipped(effect.skip.room, effect.skip.after));
+      else if (effect.rewind) this.#raise(() => this.#listenerOf(effect.rewind.room).onRewound?.(effect.rewind.after));
       else if (effect.typing) this.#raise(() => this.onTyping(effect.typing.room, effect.typing.user));
       else if (effect.roomsChanged) this.#raise(() => this.onRooms());
       else if (effect.people) this.#raise(() => this.onPeople(effect.people));
@@ -293,7 +296,11 @@ export class ClusterClient {
   }
 
   #listenerOf(room) {
-    return this.#conferences.get(room) ?? { onItems: items => this.onItems(room, items), onEnded: (code, message) => this.onRoomEnded(room, code, message) };
+    return this.#conferences.get(room) ?? {
+      onItems: items => this.onItems(room, items),
+      onEnded: (code, message) => this.onRoomEnded(room, code, message),
+      onRewound: after => this.onRewound(room, after),
+    };
   }
 
   #raise(handler) {

@@ -35,9 +35,13 @@ export class Conference {
     this.onChange = () => {};
     /** (item): a message of its chat, {seq, user, text, at}. */
     this.onMessage = () => {};
+    /** (after): the server's database went back; messages after this sequence are gone. */
+    this.onRewound = () => {};
     /** (code, message): it ended, or a host removed this user. Whoever was away for too long comes back by himself. */
     this.onEnded = () => {};
-    this.#calls = client.conference(name, { onItems: items => this.#take(items), onEnded: (code, message) => this.#over(code, message) });
+    this.#calls = client.conference(name, {
+      onItems: items => this.#take(items), onEnded: (code, message) => this.#over(code, message), onRewound: after => this.#rewound(after),
+    });
     /** What is sent and received (actor-cluster-media.js). */
     this.streams = new ConferenceMedia(this, this.#calls, user);
   }
@@ -137,6 +141,13 @@ export class Conference {
   #gone(user) {
     this.people.delete(user);
     this.waiting.delete(user);
+  }
+
+  #rewound(after) {
+    this.onRewound(after);
+    if (!this.#isIn) return;
+    this.#isIn = false;
+    this.#begin().catch(error => this.onEnded(error.code ?? 'Failed', error.message));
   }
 
   #over(code, message) {

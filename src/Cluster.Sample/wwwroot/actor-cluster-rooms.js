@@ -49,7 +49,7 @@ export const itemOf = raw => ({
 /** The stream of one room: what was delivered, what is held behind a gap. Says which items come next; asks nobody. */
 class FollowedRoom {
   constructor(name, heldMax) {
-    Object.assign(this, { name, heldMax, cursor: 0, head: 0, following: false, held: [], fill: null, fillWaiting: false, fillRefusals: 0 });
+    Object.assign(this, { name, heldMax, cursor: 0, head: 0, following: false, held: [], fill: null, fillWaiting: false, fillRefusals: 0, seen: null });
   }
 
   get hasGap() { return this.following && this.head > this.cursor; }
@@ -64,6 +64,21 @@ class FollowedRoom {
   skip(after) {
     this.cursor = after;
     this.head = Math.max(this.head, after);
+  }
+
+  /** The time of the item at the cursor, by which the server recognises it; 0 if the client has not seen that item. */
+  get cursorAt() { return this.seen?.seq === this.cursor ? this.seen.at : 0; }
+
+  /** Items that the application has got, by the stream or as a page of history. */
+  saw(items) {
+    const item = items.find(({ seq }) => seq === this.cursor);
+    if (item) this.seen = { seq: item.seq, at: item.at ?? 0 };
+  }
+
+  /** What was delivered after this sequence is not the room's history. */
+  rewind(after) {
+    Object.assign(this, { cursor: after, seen: null });
+    this.interrupt();
   }
 
   interrupt() { Object.assign(this, { held: [], head: this.cursor, fill: null, fillWaiting: false, fillRefusals: 0 }); }
@@ -125,7 +140,9 @@ export class RoomStreams {
   cursors() {
     const followed = [...this.rooms.values()].filter(r => r.following).sort((a, b) => (a.name < b.name ? -1 : 1));
     const isLimited = room => this.newestMax !== null && addressOf(room.name).kind !== 'conference';
-    return followed.map(room => ({ ...fieldOf(room.name), after: room.cursor, ...(isLimited(room) && { newest: this.newestMax }) }));
+    return followed.map(room => ({
+      ...fieldOf(room.name), after: room.cursor, ...(room.cursorAt > 0 && { at: room.cursorAt }), ...(isLimited(room) && { newest: this.newestMax }),
+    }));
   }
 
   interrupt() { for (const room of this.rooms.values()) room.interrupt(); }
@@ -170,6 +187,15 @@ export class RoomStreams {
     effects.push({ skip: { room: name, after } });
   }
 
+  rewind(name, after, effects) {
+    const room = this.rooms.get(name);
+    if (!room?.following || !(after < room.cursor)) return;
+    room.rewind(after);
+    effects.push({ rewind: { room: name, after } });
+  }
+
+  saw(name, items) { this.rooms.get(name)?.saw(items); }
+
   filled(fill, frame, effects) {
     const room = this.rooms.get(fill.room);
     if (!room || room.fill !== fill) return;
@@ -200,7 +226,10 @@ export class RoomStreams {
     if (room.hasGap && !room.fill && !room.fillWaiting) room.fill = this.commands.fill(room.name, room.cursor);
   }
 
-  deliver(room, items, effects) { if (items.length > 0) effects.push({ deliver: { room: room.name, items } }); }
+  deliver(room, items, effects) {
+    room.saw(items);
+    if (items.length > 0) effects.push({ deliver: { room: room.name, items } });
+  }
 
   roomOf(name) {
     if (!this.rooms.has(name)) this.rooms.set(name, new FollowedRoom(name, this.heldItemsMax));

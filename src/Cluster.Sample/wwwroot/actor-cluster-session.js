@@ -48,17 +48,26 @@ class HostList {
 
   settled() { this.tried = 0; }
 
-  /** Where the server names a given host, the given address stays: it may have a path that the server does not know of. */
+  /** Where the server names a given host without a path, the given address stays: it may have a path that the server does not know of. */
   replace(hosts) {
     if (hosts.length === 0) return; // A node that knows no other is no reason to forget the rest.
     this.tried = Math.min(this.tried, 1);
-    this.hosts = HostList.distinct([...hosts.map(host => this.given.find(g => HostList.key(g) === HostList.key(host)) ?? host), ...this.given]);
+    this.hosts = HostList.distinct([...hosts.map(host => this.asGiven(host)), ...this.given]);
     this.nextIndex = (this.indexOf(this.current) + 1) % this.hosts.length; // Not in the list: -1 + 1 is its first.
   }
 
   indexOf(host) { return host === null ? -1 : this.hosts.findIndex(h => HostList.key(h) === HostList.key(host)); }
 
-  static key(host) { return new URL(host).origin; }
+  asGiven(host) {
+    const key = HostList.key(host);
+    return this.given.find(g => HostList.key(g) === key) ?? this.given.find(g => new URL(g).origin === key) ?? host;
+  }
+
+  /** Nodes behind one proxy differ by their paths. */
+  static key(host) {
+    const url = new URL(host);
+    return url.origin + url.pathname.replace(/\/+$/, '');
+  }
 
   static distinct(hosts) {
     const seen = new Map();
@@ -69,7 +78,7 @@ class HostList {
 
 /**
  * One client's side of the protocol. Every input takes `effects`, an array, and appends what is to be done, in order: {send},
- * {complete, answer}, {reset}, {deliver: {room, items}}, {skip: {room, after}}, {endRoom}, {typing: {room, user}}, {roomsChanged}, {people}, {tell},
+ * {complete, answer}, {reset}, {deliver: {room, items}}, {skip: {room, after}}, {rewind: {room, after}}, {endRoom}, {typing: {room, user}}, {roomsChanged}, {people}, {tell},
  * {timer, afterMs}, {disconnect}, {giveUp}. A connection's life is nextHost, opened, received…, lost, with a tick each second; an attempt
  * that fails skips the middle.
  */
@@ -154,6 +163,7 @@ export class ClientSession {
       case 'err': this.refused(frame, effects); break;
       case 'items': this.rooms.items(roomOf(frame), frame.items ?? [], effects); break;
       case 'skip': this.rooms.skip(roomOf(frame), frame.after, effects); break;
+      case 'rewind': this.rooms.rewind(roomOf(frame), frame.after, effects); break;
       case 'left': this.rooms.ended(roomOf(frame), frame.code, frame.message, effects); break;
       case 'typing': effects.push({ typing: { room: roomOf(frame), user: frame.user ?? '' } }); break;
       case 'rooms': effects.push({ roomsChanged: true }); break;
@@ -218,6 +228,7 @@ export class ClientSession {
     this.commands.settle(command);
     if (opensRoom(command)) this.rooms.opened(command.room, frame.after ?? frame.seq ?? 0);
     else if (command.kind === 'leave') this.rooms.left(command.room);
+    if (command.kind === 'history') this.rooms.saw(command.room, frame.items ?? []);
     if (command.kind === 'fill') this.rooms.filled(command, frame, effects);
     else effects.push({ complete: command, answer: answerOf(command, frame) });
   }

@@ -73,6 +73,11 @@ export class Room {
     this.pending = this.pending.filter(p => p.seq === 0);
   }
 
+  /** The server's database went back: the room ends with this item. */
+  rewind(after) {
+    for (const mark of ['head', 'read', 'countedTo']) this[mark] = Math.min(this[mark], after);
+  }
+
   /** One's own message has come, perhaps before its acknowledgement: it is not shown twice. */
   acknowledge(text) {
     const first = this.pending.findIndex(p => p.isSaid && p.seq === 0 && p.text === text);

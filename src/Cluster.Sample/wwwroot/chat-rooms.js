@@ -36,6 +36,10 @@ export class Rooms {
       this.onList();
     };
     client.onSkipped = key => this.#again(this.all.get(key)).catch(() => {}); // Whoever opens it asks again.
+    client.onRewound = (key, after) => {
+      this.all.get(key)?.rewind(after);
+      client.onSkipped(key);
+    };
     client.onRooms = () => this.refresh().catch(() => {});
     client.onRoomEnded = (key, code, message) => {
       const room = this.all.get(key);

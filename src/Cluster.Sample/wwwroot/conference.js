@@ -45,6 +45,9 @@ async function enter(name, withLobby) {
     append($('messages'), lineOf(item));
     if ($('messages').childElementCount > LINES_MAX) $('messages').firstElementChild.remove();
   };
+  conference.onRewound = after => {
+    for (const line of [...$('messages').children]) if (Number(line.dataset.seq) > after) line.remove();
+  };
   conference.onEnded = (code, message) => over(message || code);
   conference.streams.onStream = play;
   conference.streams.onTrouble = (way, message) => notice(message && `You cannot ${way === 'send' ? 'be seen or heard' : 'see or hear the others'}: ${message}`);
@@ -209,6 +212,7 @@ function press(id, isPressed, pressed, released) {
 
 function lineOf(item) {
   const line = element('li');
+  line.dataset.seq = item.seq;
   line.append(timeOf(item.at), ' ', apart(item.user, 'who'), ' ', apart(item.text, 'text'));
   return line;
 }

@@ -44,7 +44,7 @@ public sealed class BackupTests(ITestOutputHelper output)
         Assert.Equal(12, (await node.Rooms.RoomsOfAsync("eve")).Count);
         Assert.Equal("é", new TestStore(node.Node.Store).Execute("SELECT max(data) FROM sample_key"));
         Assert.True((long)(await ToolTests.JsonAsync("status", "--store", store))["controllers"]![0]!["term"]! > 1_000);
-        Assert.Equal(2, Directory.GetDirectories($"{net.Folder}/it's kept").Length);
+        Assert.Equal(3, Directory.GetDirectories($"{net.Folder}/it's kept").Length); // Backups of a copy never displace those of the original.
         await ToolTests.JsonAsync("check", "--store", store);
 
         var last = Backup.At(Directory.GetDirectories($"{net.Folder}/it's kept").Max()!);

@@ -35,7 +35,7 @@ public abstract class FileStoreTests : IDisposable
     public async Task A_file_is_said_once_by_whoever_brought_it_and_goes_with_its_message()
     {
         await using var node = await RoomNode.StartAsync(_store.Address);
-        await using var files = new FileStore(_store.Address);
+        using var files = new FileStore(_store.Address);
         await Task.WhenAll(node.Client.JoinAsync("raku", "ann"), node.Client.JoinAsync("raku", "bob"), node.Client.JoinAsync("perl", "ann"));
         var (first, second) = (await BringAsync(files, "raku", "ann", 700_000), await BringAsync(files, "raku", "ann", 3));
         Assert.Null(await files.FindAsync("raku", first.Id));
@@ -66,7 +66,7 @@ public abstract class FileStoreTests : IDisposable
     public async Task What_no_message_names_goes_after_a_day_and_what_one_names_stays_as_long_as_it()
     {
         await using var node = await RoomNode.StartAsync(_store.Address);
-        await using var files = new FileStore(_store.Address);
+        using var files = new FileStore(_store.Address);
         await node.Client.JoinAsync("raku", "ann");
         var (kept, retired, old, young) = (await BringAsync(files, "raku", "ann", 5), await BringAsync(files, "raku", "ann", 5), await BringAsync(files, "raku", "ann", 5), await BringAsync(files, "raku", "ann", 5));
         var begun = new RoomFile(new string('b', 32), "half", FileType.Other, 9);
@@ -90,7 +90,7 @@ public abstract class FileStoreTests : IDisposable
     public async Task What_is_said_behind_a_message_with_files_stays_behind_it()
     {
         await using var node = await RoomNode.StartAsync(_store.Address);
-        await using var files = new FileStore(_store.Address);
+        using var files = new FileStore(_store.Address);
         await node.Client.JoinAsync("raku", "ann");
         var file = await BringAsync(files, "raku", "ann", 5);
         var client = new ClientId(9);
@@ -102,7 +102,7 @@ public abstract class FileStoreTests : IDisposable
     [Fact]
     public async Task Nobody_has_any_number_of_files_that_no_message_names()
     {
-        await using var files = new FileStore(_store.Address);
+        using var files = new FileStore(_store.Address);
         for (var i = 0; i < FileStore.WaitingMax; i++) Assert.True(await files.BeginAsync(New(1), "raku", "ann"));
         Assert.False(await files.BeginAsync(New(1), "perl", "ann"));
         Assert.True(await files.BeginAsync(New(1), "raku", "bob"));

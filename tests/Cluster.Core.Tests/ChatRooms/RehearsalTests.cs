@@ -25,7 +25,7 @@ public sealed class RehearsalTests : TestKit, IClassFixture<PostgresWriterTests.
     {
         var (journal, snapshots) = (_store.Address.Table(JournalSchema.Journal), _store.Address.Table(JournalSchema.Snapshots));
         _store.Execute($"CREATE FUNCTION {snapshots}_late() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(0.3); RETURN NEW; END'; CREATE TRIGGER late BEFORE INSERT ON {snapshots} FOR EACH ROW EXECUTE FUNCTION {snapshots}_late()");
-        await using var reader = new RoomJournal(_store.Address);
+        using var reader = new RoomJournal(_store.Address);
 
         await Rehearsal.RunAsync(Sys, "rehearsal", reader);
 

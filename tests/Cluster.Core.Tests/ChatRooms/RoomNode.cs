@@ -84,7 +84,6 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
     {
         await Host.DisposeAsync();
         await CoordinatedShutdown.Get(System).Run(CoordinatedShutdown.ActorSystemTerminateReason.Instance);
-        await _journal.DisposeAsync();
-        await _presence.DisposeAsync();
+        _journal.Dispose();
     }
 }

@@ -46,11 +46,14 @@ public sealed class ToolTests(ITestOutputHelper output)
         await ann.CrashAsync();
         using var store = new TestStore(ann.Node.Store);
         store.Execute("""
+            PRAGMA legacy_alter_table = ON;
             CREATE TABLE copy AS SELECT * FROM ac_journal WHERE sequence_number <> 2; DROP TABLE ac_journal; ALTER TABLE copy RENAME TO ac_journal;
             UPDATE ac_journal SET persistence_id = persistence_id || char(27) || '[2J'
             """);
 
-        var member = (await JsonAsync("status", "--store", net.Store))["members"]![0]!;
+        var (noneUp, status) = await RunAsync("status", "--store", net.Store, "--json");
+        Assert.Equal(1, noneUp);
+        var member = JsonNode.Parse(status)!["members"]![0]!;
         Assert.Equal("gone", (string?)member["status"]);
         Assert.All(["name", "inc", "link", "clients", "downReason"], released => Assert.NotNull(member[released]));
         var (code, said) = await RunAsync("check", "--store", net.Store);

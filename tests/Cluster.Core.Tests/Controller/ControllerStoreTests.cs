@@ -106,7 +106,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     [Fact]
     public async Task A_store_that_was_made_before_there_were_controllers_opens()
     {
-        await DropAsync($"DROP TABLE {Store.Table("ac_controller")}");
+        await DropAsync($"DROP TABLE {Store.Table("ac_controller")}; DROP TABLE {Store.Table("ac_migration")}");
         await PrepareAsync();
         await Ann.Rows.EnterAsync(Name, 1);
         Assert.Equal(0, (await SeenAsync()).Token);

@@ -25,7 +25,7 @@ public sealed class ClusterOptionsTests
     [InlineData("Node:Link", "0.0.0.0:8091", "Cluster:Node:Link is '0.0.0.0:8091'; other nodes dial this address, so give one that reaches this machine, for example 10.0.0.1:8091.")]
     [InlineData("Node", "camserver1", "Cluster:Node has a value, but is a section: set the keys below it, for example Cluster:Node:Name.")]
     [InlineData("Data:Folder", "x", "Cluster:Data is a section here; give it one value, of the kind a text.")]
-    [InlineData("Limits:PassivateAfter", "5 s", "Cluster:Limits:PassivateAfter is '5 s'; give a time as [days.]hours:minutes:seconds, for example 00:00:05.")]
+    [InlineData("Limits:PassivateAfter", "5 moons", "Cluster:Limits:PassivateAfter is '5 moons'; give a time such as 5s, 2 min, 48h, 365 days or 00:00:05.")]
     [InlineData("Limits:Connections", "1e9", "Cluster:Limits:Connections is '1e9'; give a whole number.")]
     [InlineData("OnDown", "1", "Cluster:OnDown is '1'; give Rejoin or Exit.")]
     [InlineData("Store:Sqlite", "Host=db1;Password=geheim", "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres.")]
@@ -48,7 +48,7 @@ public sealed class ClusterOptionsTests
     public void Keys_of_the_former_engine_are_passed_over_and_named()
     {
         var section = Section([.. s_good, ("Node:ControlLink", "10.0.0.1:8092"), ("Times:RebalanceDelay", "00:00:01"), ("Downing:Unstable", "a"), ("Downing:Unstable:0", "b")]);
-        Assert.Equal((0, "Cluster:Downing:Unstable Cluster:Node:ControlLink Cluster:Times"), ClusterOptionsBinder.Bind(new ClusterOptions(), section) is var (faults, ignored) ? (faults.Length, string.Join(' ', ignored.Order(StringComparer.Ordinal))) : default);
+        Assert.Equal((0, "Cluster:Downing:Unstable Cluster:Node:ControlLink Cluster:Times"), ClusterOptionsBinder.Bind(new ClusterOptions(), section) is var (faults, ignored, _) ? (faults.Length, string.Join(' ', ignored.Order(StringComparer.Ordinal))) : default);
     }
 
     private static ClusterOptions Read(params (string Key, string Value)[] settings)

@@ -1,4 +1,5 @@
 using ActorCluster.Hosting;
+using Npgsql;
 
 namespace ActorCluster.Tests.Hosting;
 
@@ -28,10 +29,49 @@ public sealed class StoreLocationTests
         Assert.Contains("Target Session Attributes=read-write", StoreLocation.Of(new StoreOptions { Postgres = "Host=db1,db2;Username=chat" }).ConnectionString, StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("Username=chat", "Cluster:Store:Postgres: the connection string names no Host. Give Host=...;Username=...;Password=...;Database=...")]
-    [InlineData(Server + ";Search Path=Chat Rooms", "Cluster:Store:Postgres: Search Path is 'Chat Rooms'; give 1 to 63 characters of a-z, 0-9 and '_', no digit first.")]
-    [InlineData(Server + ";Colour=red", "Cluster:Store:Postgres: the connection string cannot be read: Couldn't set colour (Parameter 'colour'). Give Host=...;Username=...;Password=...;Database=...")]
-    public void A_connection_string_that_cannot_be_is_told_with_its_mend(string text, string fault) => Assert.Equal(fault, StoreLocation.Fault(new StoreOptions { Postgres = text }));
+    [InlineData("Username=chat", "the connection string cannot be read: it names no Host. Give Host=...;Username=...;Password=...;Database=... or postgres:")]
+    [InlineData(Server + ";Search Path=Chat Rooms", "Search Path names no single schema; give 1 to 63 characters of a-z, 0-9 and '_', no digit first.")]
+    [InlineData(Server + ";Colour=red", "the connection string cannot be read: it has an unknown keyword, or a value with ';' that is not in quotes. Give")]
+    public void A_connection_string_that_cannot_be_is_told_with_its_fix(string text, string fault) =>
+        Assert.StartsWith($"Cluster:Store:Postgres: {fault}", StoreLocation.Fault(new StoreOptions { Postgres = text }), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("postgres://chat:S3cr3t%2FPw@db:5433/rooms?sslmode=disable")]
+    [InlineData("postgresql://db:5433/rooms?user=chat&password=S3cr3t/Pw&sslmode=disable")]
+    [InlineData("host=db port=5433 user=chat password=S3cr3t/Pw dbname=rooms sslmode=disable")]
+    [InlineData("host = db  port=5433 user=chat password='S3cr3t/Pw' dbname=rooms sslmode=disable")]
+    public void Both_forms_of_libpq_are_read(string text)
+    {
+        var read = new NpgsqlConnectionStringBuilder(StoreLocation.Of(new StoreOptions { Postgres = text }).ConnectionString);
+        Assert.Equal(("chat", "S3cr3t/Pw", "rooms", SslMode.Disable), (read.Username, read.Password, read.Database, read.SslMode));
+        Assert.Equal("db:5433", read.Host!.Contains(':', StringComparison.Ordinal) ? read.Host : $"{read.Host}:{read.Port}");
+    }
+
+    [Fact]
+    public void A_connection_string_of_SQLite_names_its_file_and_one_of_PostgreSQL_names_none()
+    {
+        Assert.Equal($"SQLite {Path.GetFullPath("chat.db")}", StoreLocation.Describe(StoreLocation.Of(new StoreOptions { Sqlite = "Data Source=chat.db" })));
+        Assert.Equal(
+            "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres.",
+            StoreLocation.Fault(new StoreOptions { Sqlite = "postgres://chat:S3cr3tPw@db/chat" }));
+    }
+
+    [Theory]
+    [InlineData("postgres://chat:S3cr3tPw@db/chat?sslmode=disable")]
+    [InlineData("host=db user=chat password=S3cr3tPw dbname=chat")]
+    [InlineData("Host=db;Username=chat;Password=S3cr3tPw;Database=chat")]
+    public void A_mistyped_connection_string_is_read_or_refused_and_its_password_is_never_shown(string right)
+    {
+        const string Slips = " ;=:/@?&'\"\\%,";
+        var random = new Random(21);
+        for (var round = 0; round < 3_000; round++)
+        {
+            var at = random.Next(right.Length);
+            var options = new StoreOptions { Postgres = right.Remove(at, random.Next(2)).Insert(at, random.Next(3) == 0 ? "" : $"{Slips[random.Next(Slips.Length)]}") };
+            var shown = StoreLocation.Fault(options) ?? StoreLocation.Describe(StoreLocation.Of(options));
+            Assert.False(shown.Contains("S3cr3tPw", StringComparison.OrdinalIgnoreCase), $"{options.Postgres} gives: {shown}");
+        }
+    }
 
     [Fact]
     public void No_fault_tells_the_password() => Assert.DoesNotContain("geheim", StoreLocation.Fault(new StoreOptions { Postgres = Server + ";Port=many" }), StringComparison.Ordinal);

@@ -69,8 +69,21 @@ public sealed class JoinStepTests
         Assert.Equal("refuse: The cluster's actor systems are akka.ssl.tcp://chat, this node's is akka.ssl.tcp://collab. Give AddAkka the same name on all nodes.", Next(other));
     }
 
+    [Theory]
+    [InlineData("mark")]
+    [InlineData("other")]
+    public void A_member_whose_heartbeat_stands_still_in_this_database_is_neither_joined_nor_believed(string mark) => Assert.Equal(
+        "wait: no heartbeat of ann or another member has arrived in the database yet", Next(Rows.Of("ann:in me:starting") with { SecretMark = mark }, new LifeWatch()));
+
+    private static LifeWatch Beating(Roster rows)
+    {
+        var watch = new LifeWatch();
+        for (var second = 100; second <= 101; second++) watch.Saw(rows.Pulsing(second, _ => true), _ => true, TimeSpan.FromSeconds(second));
+        return watch;
+    }
+
     private static string Next(Roster rows, LifeWatch? watch = null) =>
-        JoinStep.Next(rows, rows.Lives[^1].Name == "me" ? rows.Lives[^1] : rows.Find("me"), s_settings, ["mark", "former"], watch ?? new LifeWatch(), life => life.Name != "deaf") switch
+        JoinStep.Next(rows, rows.Lives[^1].Name == "me" ? rows.Lives[^1] : rows.Find("me"), s_settings, ["mark", "former"], watch ?? Beating(rows), life => life.Name != "deaf") switch
         {
             JoinStep.Join(var member) => $"join {member.Name}",
             JoinStep.Wait(var reason) => $"wait: {reason}",

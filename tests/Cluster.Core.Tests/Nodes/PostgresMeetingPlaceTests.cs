@@ -39,10 +39,9 @@ public sealed class PostgresMeetingPlaceTests(PostgresServer server) : MeetingPl
     public async Task Who_freezes_while_he_declares_somebody_out_holds_up_the_others_for_two_seconds()
     {
         var (ann, bob, carl) = await ThreeAsync();
-        await using var frozen = new NpgsqlConnection(PostgresMeetingPlace.Lasting(Store.ConnectionString));
-        await frozen.OpenAsync();
-        await using var transaction = await frozen.BeginTransactionAsync();
-        await using (var mark = new NpgsqlCommand($"SELECT 1 FROM {Store.Table("ac_cluster")} FOR UPDATE; UPDATE {Store.Table("ac_life")} SET state = 'Out' WHERE id = {ann.Life.Id}", frozen, transaction)) await mark.ExecuteNonQueryAsync();
+        await using var frozen = await Store.OpenAsync(SessionKind.Prompt);
+        await using var transaction = await frozen.BeginAsync();
+        await frozen.RunAsync($"SELECT 1 FROM {Store.Table("ac_cluster")} FOR UPDATE; UPDATE {Store.Table("ac_life")} SET state = 'Out' WHERE id = {ann.Life.Id}");
         var since = Stopwatch.StartNew();
 
         var row = await SeenAsync(bob, carl); // Pulses go on.

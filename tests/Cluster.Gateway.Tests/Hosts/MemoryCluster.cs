@@ -60,6 +60,11 @@ internal sealed class MemoryCluster
         }
     }
 
+    public event Action? WentBack;
+
+    /// <summary>Tells the nodes, as their heartbeats would.</summary>
+    public void NoticeLoss() => WentBack?.Invoke();
+
     public void TellWatchers(string user)
     {
         foreach (var (listener, _) in Watchers.Where(w => w.Value.Contains(user))) listener.PresenceChanged([PresenceOf(user)]);

@@ -97,6 +97,12 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
         remove => cluster.Lists.Changed -= value;
     }
 
+    public event Action? WentBack
+    {
+        add => cluster.WentBack += value;
+        remove => cluster.WentBack -= value;
+    }
+
     public void Connected(string user) => Count(user, +1);
 
     public void Disconnected(string user) => Count(user, -1);

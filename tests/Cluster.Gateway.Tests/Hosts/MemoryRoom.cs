@@ -134,13 +134,13 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         if (decision.Event is null)
         {
             client.Handled(id.Sequence);
-            var refusal = new RoomReply(decision.Refusal, decision.KnownSeq, _room.Members) { Head = _decided };
+            var refusal = new RoomReply(decision.Refusal, decision.KnownSeq, _room.Members) { Head = _decided, ReadsFrom = _room.ReadsFrom(command.User) };
             return () => answer.SetResult(refusal);
         }
         if (client.HasHandled(id.Sequence) && after != IChatHost.Unordered) return TooOld; // A later one took effect: now it would turn their order round.
         var item = new RoomItem(++_decided, decision.Event, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         var changes = _room.Apply(item.Event, item.Seq);
-        var reply = new RoomReply(decision.Refusal, decision.Refusal == RoomRefusal.None ? item.Seq : 0, _room.Members);
+        var reply = new RoomReply(decision.Refusal, decision.Refusal == RoomRefusal.None ? item.Seq : 0, _room.Members) { ReadsFrom = _room.ReadsFrom(command.User) };
         if (decision.Refusal == RoomRefusal.None) client.Executed(id.Sequence, reply);
         else client.Handled(id.Sequence);
         return () =>

@@ -2,8 +2,8 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
-/// <summary>What faults act on. <c>Before</c> is the server of another release, if there is one.</summary>
-internal sealed record Arena(NemesisNetwork Network, IReadOnlyList<SampleNode> Nodes, PostgresHost Store, WallClocks Clocks, string? Before)
+/// <summary>What faults act on. <c>Before</c> is the server of another release, if there is one. <c>OnCopy</c> runs on the database "copy".</summary>
+internal sealed record Arena(NemesisNetwork Network, IReadOnlyList<SampleNode> Nodes, PostgresHost Store, WallClocks Clocks, string? Before, SampleNode OnCopy)
 {
     public Task KillAsync(int node) => Nodes[node].KillAsync();
 

@@ -17,7 +17,8 @@ internal static class FaultKinds
     public const string Release = "release";
     public const string DiskFull = "disk-full";
 
-    public static readonly string[] ByDrop = ["links-drop", "links-one-way", "pair-drop", "links-flap", "store-drop", "store-replies-drop", "clients-drop", "strand", "isolate", "partition"];
+    public static readonly string[] ByDrop = ["links-drop", "links-one-way", "pair-drop", "links-flap", "store-drop", "store-replies-drop", "clients-drop", "strand", "isolate", "partition",
+        "silent-first-host"];
     public static readonly string[] ByReset = ["links-reset", "store-reset", "clients-reset"];
     public static readonly string[] ByChance = ["links-loss", "links-loss-one-way", "store-loss", "loss"];
     public static readonly string[] ByRate = ["rate", "rate-one-way"];
@@ -27,6 +28,7 @@ internal static class FaultKinds
     [
         "kill", KillAll, "leave", "pause", .. ByDrop, .. ByReset, .. ByChance, .. ByRate, "link-down", "blackhole-links", "blackhole-store",
         "store-immediate", "store-fast", "store-pause", "backend-pause", "table-lock", DiskFull, "clock", Release,
+        "promoted-standby", "node-on-copy", "maintenance-at-start",
     ];
 }
 
@@ -160,6 +162,10 @@ internal sealed class FaultPlan(int seed, int nodes, IReadOnlyList<string> kinds
                         return arena.Store.IsRunning ? Task.CompletedTask : arena.Store.StartAsync();
                     });
                 });
+            case "silent-first-host": return Of("store", "the store's other host silent, all sessions ended", StoreFaults.SilentHostAsync);
+            case "promoted-standby": return Of("all", "store crashed, its standby promoted", arena => arena.Store.CrashBesideStandbyAsync());
+            case "node-on-copy": return Of("all", "a node started on a copy of the store", StoreFaults.NodeOnCopyAsync);
+            case "maintenance-at-start": return Of("all", $"{name} restarted during ANALYZE", arena => StoreFaults.MaintenanceAtStartAsync(arena, node));
             default: throw new InvalidOperationException($"No rule for '{kind}'.");
         }
     }

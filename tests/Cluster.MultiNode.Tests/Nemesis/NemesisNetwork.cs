@@ -16,7 +16,6 @@ internal sealed record NodePlace(string Link, Uri Clients, IReadOnlyList<string>
 /// </summary>
 internal sealed class NemesisNetwork
 {
-    public const string StoreAddress = "10.77.0.200";
     public const int StorePort = 5432;
     private const int LinkPort = 8091;
     private readonly Dictionary<string, string> _notInjected = [];
@@ -26,6 +25,9 @@ internal sealed class NemesisNetwork
 
     /// <summary>Kinds of faults that cannot be injected here, with the reason.</summary>
     public IReadOnlyDictionary<string, string> NotInjected => _notInjected;
+
+    /// <summary>The two hosts in the nodes' connection string. The primary has one of them; a standby takes the other.</summary>
+    public static IReadOnlyList<string> StoreAddresses { get; } = ["10.77.0.199", "10.77.0.200"];
 
     /// <summary>The command that starts a process where the store is.</summary>
     public static IReadOnlyList<string> WithinStore { get; } = ["ip", "netns", "exec", "store"];
@@ -44,8 +46,10 @@ internal sealed class NemesisNetwork
                 ip link set lo up; ip link add bridge type bridge; ip link set bridge up
                 ip addr add 10.77.0.254/24 dev bridge; ip addr add 127.77.0.254/24 dev bridge
                 """ + "\n" + OwnLoopback(""));
-            for (var node = 0; node < nodes; node++) await AddAsync(Name(node), LinkAddress(node), ClientAddress(node));
-            await AddAsync("store", StoreAddress, "127.77.0.200");
+            // One place more, for a node that is not of the cluster.
+            for (var node = 0; node <= nodes; node++) await AddAsync(Name(node), LinkAddress(node), ClientAddress(node));
+            await AddAsync("store", StoreAddresses[0], "127.77.0.200");
+            await Shell.RunAsync($"ip -n store addr add {StoreAddresses[1]}/24 dev eth0");
             await network.ProbeAsync();
             return network;
         }
@@ -67,6 +71,10 @@ internal sealed class NemesisNetwork
         }
         return await FilterAsync(node, rules);
     }
+
+    /// <summary>One of the store's addresses answers nobody, not even with a refusal.</summary>
+    public static Task<Func<Task>> SilenceAsync(string address) =>
+        DoAsync($"ip netns exec store iptables -w -A INPUT -d {address} -j DROP", $"ip netns exec store iptables -w -D INPUT -d {address} -j DROP");
 
     /// <summary>The node's cable is out.</summary>
     public Task<Func<Task>> LinkDownAsync(int node) => DoAsync($"ip link set to-{Name(node)} down", $"ip link set to-{Name(node)} up");
@@ -123,7 +131,8 @@ internal sealed class NemesisNetwork
         if (traffic.HasFlag(Traffic.Links))
             foreach (var peer in peers ?? [.. Enumerable.Range(0, _nodes)])
                 if (peer != node) yield return LinkAddress(peer);
-        if (traffic.HasFlag(Traffic.Store)) yield return StoreAddress;
+        if (traffic.HasFlag(Traffic.Store))
+            foreach (var address in StoreAddresses) yield return address;
         if (traffic.HasFlag(Traffic.Clients)) yield return "127.77.0.254";
     }
 

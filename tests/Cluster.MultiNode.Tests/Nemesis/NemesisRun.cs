@@ -47,7 +47,7 @@ internal sealed class NemesisRun : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var node in Arena.Nodes) await node.DisposeAsync();
+        foreach (var node in Arena.Nodes.Append(Arena.OnCopy)) await node.DisposeAsync();
         await Arena.Store.DisposeAsync();
         await _sink.DisposeAsync();
     }
@@ -61,7 +61,8 @@ internal sealed class NemesisRun : IAsyncDisposable
         await clocks.BuildAsync();
         List<SampleNode> nodes = [.. Enumerable.Range(0, options.Nodes).Select(i => NodeAt(i, folder, network[i], clocks, [$"--Sample:Beacon={sink.Path}", .. options.Settings]))];
         foreach (var node in nodes.Where((_, i) => options.Scenario is not null || i % 2 == 0)) node.Release = options.Before ?? node.Release;
-        var run = new NemesisRun(options, folder, network, new(network, nodes, store, clocks, options.Before), sink);
+        var onCopy = NodeAt(options.Nodes, folder, network[options.Nodes], clocks, [$"--Cluster:Store:Postgres={PostgresHost.ConnectionString(StoreFaults.Copy)}"]);
+        var run = new NemesisRun(options, folder, network, new(network, nodes, store, clocks, options.Before, onCopy), sink);
         try
         {
             foreach (var node in run.Arena.Nodes)
@@ -88,7 +89,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         return new SampleNode(name, place.Clients, 0, Path.Combine(folder, $"{name}.log"),
         [
             $"--urls={url}", $"--Cluster:Node:Name={name}", $"--Cluster:Node:Link={place.Link}", $"--Cluster:Node:Clients={url}",
-            $"--Cluster:Store:Postgres=Host={NemesisNetwork.StoreAddress};Port={NemesisNetwork.StorePort};Username=chat;Database=postgres",
+            $"--Cluster:Store:Postgres={PostgresHost.ConnectionString()}",
             $"--Cluster:Data={Directory.CreateDirectory(Path.Combine(folder, name)).FullName}", $"--Cluster:Secret={SampleCluster.Secret}",
             .. more,
         ], [.. place.Within, .. clocks.Within(name)]);

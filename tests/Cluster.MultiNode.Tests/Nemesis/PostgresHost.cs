@@ -16,6 +16,7 @@ internal sealed class PostgresHost : IAsyncDisposable
     private readonly string _folder;
     private readonly string _bin;
     private NodeProcess? _process;
+    private int _generation = 1;
 
     private PostgresHost(string folder, SmallDisk disk) => (_folder, Disk, _bin) = (folder, disk, PostgresServer.FindPrograms());
 
@@ -23,12 +24,19 @@ internal sealed class PostgresHost : IAsyncDisposable
 
     public bool IsRunning => _process is { HasExited: false };
 
+    /// <summary>The address that the primary does not have. At first it is the first host of the connection string.</summary>
+    public string OtherAddress => AddressOf(_generation + 1);
+
+    /// <summary>As nodes are given it.</summary>
+    public static string ConnectionString(string database = "postgres") =>
+        $"Host={string.Join(',', NemesisNetwork.StoreAddresses)};Port={NemesisNetwork.StorePort};Username=chat;Database={database}";
+
     public static async Task<PostgresHost> StartNewAsync(string run)
     {
         var folder = Directory.CreateDirectory(Path.Combine(run, "postgres")).FullName;
         var host = new PostgresHost(folder, await SmallDisk.MountAsync(folder, megabytes: 1_024));
         await Shell.RunAsync($"chmod a+x {run}; chown postgres {folder}; cd {folder}; {string.Join(' ', host.Command("initdb"))} -D {host.Data} -U chat --auth=trust -E UTF8 --locale=C --no-sync >/dev/null");
-        await File.AppendAllTextAsync(Path.Combine(host.Data, "pg_hba.conf"), "host all all 10.77.0.0/24 trust\n");
+        await File.AppendAllTextAsync(Path.Combine(host.Data, "pg_hba.conf"), "host all all 10.77.0.0/24 trust\nhost replication all 10.77.0.0/24 trust\n");
         await host.StartAsync();
         return host;
     }
@@ -36,13 +44,7 @@ internal sealed class PostgresHost : IAsyncDisposable
     public async Task StartAsync()
     {
         if (_process is { } old) await old.DisposeAsync();
-        string[] command =
-        [
-            .. NemesisNetwork.WithinStore, .. Command("postgres"), "-D", Data, "-p", NemesisNetwork.StorePort.ToString(CultureInfo.InvariantCulture),
-            "-c", $"listen_addresses={NemesisNetwork.StoreAddress}", "-c", "unix_socket_directories=", "-c", "max_connections=700", "-c", "shared_buffers=32MB",
-            "-c", "max_wal_size=128MB", "-c", "min_wal_size=32MB",
-        ];
-        _process = NodeProcess.Start(command[0], command[1..], Path.Combine(Path.GetDirectoryName(_folder)!, "postgres.log"));
+        _process = Run(_generation);
         var started = TimeProvider.System.GetTimestamp();
         while (true)
         {
@@ -53,7 +55,7 @@ internal sealed class PostgresHost : IAsyncDisposable
             }
             catch (Exception cause) when (cause is NpgsqlException or TimeoutException or IOException)
             {
-                if (_process.HasExited || TimeProvider.System.GetElapsedTime(started) > Limit) throw new CouldNotRunException($"PostgreSQL did not start: {cause.Message} See postgres.log.");
+                if (_process.HasExited || TimeProvider.System.GetElapsedTime(started) > Limit) throw new CouldNotRunException($"PostgreSQL did not start: {cause.Message} See postgres.{_generation}.log.");
                 await Task.Delay(50);
             }
         }
@@ -66,6 +68,41 @@ internal sealed class PostgresHost : IAsyncDisposable
         process.Signal(immediate ? SigQuit : SigInt);
         if (await process.WaitAsync(Limit) is null) await process.KillAsync();
     }
+
+    /// <summary>Gives the primary a synchronous standby, and crashes it. Returns what promotes the standby.</summary>
+    public async Task<Func<Task>> CrashBesideStandbyAsync()
+    {
+        var (former, next) = (Data, DataOf(_generation + 1));
+        await RunAsync("pg_basebackup", $"{Login} -R -X stream -c fast --no-sync -D {next}");
+        var standby = Run(_generation + 1);
+        await AskAsync("ALTER SYSTEM SET synchronous_standby_names = '*'");
+        await AskAsync("SELECT pg_reload_conf()");
+        await Await.UntilAsync(
+            "a synchronous standby", Limit, async () => await AskAsync("SELECT sync_state FROM pg_stat_replication WHERE state = 'streaming'") is "sync",
+            () => Task.FromResult("none; see the logs of PostgreSQL"));
+        await AskAsync("CHECKPOINT"); // Commits wait for the standby once the checkpointer has read the setting.
+        await AskAsync("COMMENT ON DATABASE postgres IS 'The standby has everything before this.'");
+        await StopAsync(immediate: true);
+        return async () =>
+        {
+            await _process!.DisposeAsync();
+            (_process, _generation) = (standby, _generation + 1);
+            await RunAsync("pg_ctl", $"promote -w -D {next}");
+            Directory.Delete(former, recursive: true);
+        };
+    }
+
+    /// <summary>Dumps the database into a second one on the same server. Returns what drops that.</summary>
+    public async Task<Func<Task>> CopyAsync(string database)
+    {
+        await AskAsync($"CREATE DATABASE {database}");
+        await RunAsync("pg_dump", $"{Login} postgres | {Path.Combine(_bin, "psql")} -q -v ON_ERROR_STOP=1 {Login} {database}");
+        return () => AskAsync($"DROP DATABASE {database} WITH (FORCE)");
+    }
+
+    /// <summary>Ends the sessions of all nodes, so that they have to connect again.</summary>
+    public Task EndSessionsAsync() =>
+        AskAsync("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()");
 
     /// <summary>Stands still: the postmaster and all of its children.</summary>
     public Func<Task> Pause()
@@ -99,10 +136,14 @@ internal sealed class PostgresHost : IAsyncDisposable
     }
 
     /// <summary>A session that holds a table, or the rows of it, until it is healed.</summary>
-    public async Task<Func<Task>> LockAsync(string table, bool rowsOnly)
+    public Task<Func<Task>> LockAsync(string table, bool rowsOnly) =>
+        HoldAsync(rowsOnly ? $"SELECT * FROM {table} FOR UPDATE" : $"LOCK TABLE {table} IN ACCESS EXCLUSIVE MODE");
+
+    /// <summary>A transaction that keeps the locks of this statement until it is healed.</summary>
+    public async Task<Func<Task>> HoldAsync(string statement)
     {
         var admin = await OpenAsync();
-        await using var command = new NpgsqlCommand(rowsOnly ? $"BEGIN; SELECT * FROM {table} FOR UPDATE" : $"BEGIN; LOCK TABLE {table} IN ACCESS EXCLUSIVE MODE", admin);
+        await using var command = new NpgsqlCommand($"BEGIN; {statement}", admin);
         await command.ExecuteNonQueryAsync();
         return () => admin.DisposeAsync().AsTask(); // The end of the session is the end of its transaction.
     }
@@ -110,7 +151,8 @@ internal sealed class PostgresHost : IAsyncDisposable
     /// <summary>A connection of the administrator, past all faults of the nodes.</summary>
     public async Task<NpgsqlConnection> OpenAsync()
     {
-        var connection = new NpgsqlConnection($"Host={NemesisNetwork.StoreAddress};Port={NemesisNetwork.StorePort};Username=chat;Database=postgres;Search Path={Schema};Pooling=false;Timeout=5;Command Timeout=120");
+        var connection = new NpgsqlConnection(
+            $"{ConnectionString()};Host={AddressOf(_generation)};Search Path={Schema};Pooling=false;Timeout=5;Command Timeout=120");
         await connection.OpenAsync();
         return connection;
     }
@@ -122,7 +164,33 @@ internal sealed class PostgresHost : IAsyncDisposable
         await Disk.DisposeAsync();
     }
 
-    private string Data => Path.Combine(_folder, "data");
+    private string Data => DataOf(_generation);
+
+    private string Login => $"-h {AddressOf(_generation)} -p {NemesisNetwork.StorePort} -U chat";
+
+    private static string AddressOf(int generation) => NemesisNetwork.StoreAddresses[generation % 2];
+
+    private string DataOf(int generation) => Path.Combine(_folder, $"data{generation}");
+
+    private NodeProcess Run(int generation)
+    {
+        string[] command =
+        [
+            .. NemesisNetwork.WithinStore, .. Command("postgres"), "-D", DataOf(generation), "-p", $"{NemesisNetwork.StorePort}",
+            "-c", $"listen_addresses={AddressOf(generation)}", "-c", "unix_socket_directories=", "-c", "max_connections=700", "-c", "shared_buffers=32MB",
+            "-c", "max_wal_size=128MB", "-c", "min_wal_size=32MB",
+        ];
+        return NodeProcess.Start(command[0], command[1..], Path.Combine(Path.GetDirectoryName(_folder)!, $"postgres.{generation}.log"));
+    }
+
+    private Task<string> RunAsync(string program, string arguments) => Shell.RunAsync($"cd {_folder}; {string.Join(' ', Command(program))} {arguments}");
+
+    private async Task<object?> AskAsync(string sql)
+    {
+        await using var admin = await OpenAsync();
+        await using var command = new NpgsqlCommand(sql, admin);
+        return await command.ExecuteScalarAsync();
+    }
 
     // The server refuses to run as root, which this process is.
     private IEnumerable<string> Command(string program) => ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", Path.Combine(_bin, program)];

@@ -1,6 +1,9 @@
+using ActorCluster.Hosting;
 using ActorCluster.MultiNode.Tests.Nodes;
+using ActorCluster.Nodes;
 using ActorCluster.Sample;
 using ActorCluster.Sample.SignIn;
+using ActorCluster.Sessions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -35,7 +38,11 @@ internal sealed class SignInServer : IAsyncDisposable
         builder.Configuration["Cluster:Secret"] = "the secret of the tests";
         foreach (var (key, value) in settings) builder.Configuration[key] = value;
         builder.Services.AddSingleton(time);
-        builder.Services.AddSignIn(builder.Configuration, folder.Path);
+        var store = StoreLocation.Of(new StoreOptions { Postgres = builder.Configuration["Cluster:Store:Postgres"] ?? "", Sqlite = folder.At("cluster.db") });
+        await StorePreparation.RunAsync(store, SampleStore.Migrations, waits: _ => { });
+        builder.Services.AddSignIn(builder.Configuration);
+        builder.Services.AddSingleton(new SampleStore(store)).AddSingleton(new SecretBox(builder.Configuration["Cluster:Secret"]!));
+        builder.Services.AddSingleton<IClientSessions, NoConnections>();
         builder.Services.AddOperators();
         var app = builder.Build();
         app.UseSignIn();
@@ -46,5 +53,16 @@ internal sealed class SignInServer : IAsyncDisposable
         return new SignInServer(app);
     }
 
-    public async ValueTask DisposeAsync() => await _app.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await _app.StopAsync();
+        await _app.DisposeAsync();
+    }
+
+    private sealed class NoConnections : IClientSessions
+    {
+        public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) => Task.FromResult(new DisconnectResult(0, []));
+
+        public Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default) => DisconnectUserAsync(user, cancel);
+    }
 }

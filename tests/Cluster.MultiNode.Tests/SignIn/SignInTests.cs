@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using ActorCluster.Hosting;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Sample.SignIn;
 
@@ -176,7 +177,7 @@ public sealed class SignInTests : IDisposable
         time.Pass(FirstAdminWatch.AgeMax);
         Assert.False(await OffersCodeAsync());
 
-        using (var db = new SampleStore("", _folder.At("cluster.db")).Open()) Assert.Equal(1, db.Run("DELETE FROM sample_first_admin"));
+        using (var db = new SampleStore(StoreLocation.OfFile(_folder.At("cluster.db"))).Open()) Assert.Equal(1, db.Run("DELETE FROM sample_first_admin"));
         time.Pass(FirstAdminWatch.AgeMax);
         Assert.False(await OffersCodeAsync());
 

@@ -219,7 +219,7 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
 
     private static async Task RequireWholeAsync(FormerCopy store, ReleasedRoom room, long first = 1)
     {
-        await using var journal = new RoomJournal(store.Address);
+        using var journal = new RoomJournal(store.Address);
         var items = await journal.ReadAsync(Shown(store, room), 0, int.MaxValue);
         Assert.Equal(
             room.Items.Where(i => i.Seq >= first).Select(i => (i.Seq, i.Kind, i.User, i.Text, i.At)),

@@ -1,0 +1,48 @@
+using ActorCluster.Nodes;
+using ActorCluster.Persistence;
+using Microsoft.Data.Sqlite;
+
+namespace ActorCluster.Backups;
+
+/// <summary>Notices a backup folder that would not survive what backups are for, such as the empty mount point of a share that is gone.</summary>
+internal sealed class BackupFolder(StoreAddress store, string folder)
+{
+    /// <summary>When each folder last got a backup. The folder itself cannot tell that it has lost them.</summary>
+    public const string Table = "ac_backup";
+
+    private readonly string _path = Path.GetFullPath(folder);
+
+    /// <summary>Nodes on other machines may have a folder of their own under the same path.</summary>
+    private string Key => $"{Environment.MachineName}:{_path}";
+
+    public static IEnumerable<string> Statements(StoreAddress store) =>
+        [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(folder TEXT PRIMARY KEY, made_at BIGINT NOT NULL)"];
+
+    /// <summary>A warning if the folder has none of the backups that were made in it; else null.</summary>
+    public async Task<string?> VanishedAsync(StoreSession db, int present) =>
+        present == 0 && await db.AskAsync($"SELECT made_at FROM {store.Table(Table)} WHERE folder = @folder", ("folder", Key)).ConfigureAwait(false) is long at
+            ? $"The backups in Cluster:Backup:Folder have vanished; the last was made at {DateTimeOffset.FromUnixTimeMilliseconds(at):u}. " +
+              "If the folder is a share, mount it again, then restart this node."
+            : null;
+
+    public async Task NoteAsync(Backup made)
+    {
+        await using var line = new StoreLine(store);
+        await line.WriteAsync(db => db.RunAsync(
+            $"INSERT INTO {store.Table(Table)} VALUES(@folder, @at) ON CONFLICT (folder) DO UPDATE SET made_at = excluded.made_at",
+            ("folder", Key), ("at", made.Manifest.MadeAt.ToUnixTimeMilliseconds()))).ConfigureAwait(false);
+    }
+
+    /// <summary>A warning if the folder is on the file system of the SQLite file; else null.</summary>
+    public string? OnTheDatabasesDisk() => !store.IsPostgres && MountOf(_path) == MountOf(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource)
+        ? "Cluster:Backup:Folder is on the database's disk, so both are lost together. Name a folder on another disk, or mount its share."
+        : null;
+
+    private static string? MountOf(string path)
+    {
+        var real = SqliteMeetingPlace.RealPathOf(Path.TrimEndingDirectorySeparator(path)) + Path.DirectorySeparatorChar;
+        return Directory.GetLogicalDrives()
+            .Where(mount => real.StartsWith(Path.EndsInDirectorySeparator(mount) ? mount : mount + Path.DirectorySeparatorChar, StringComparison.Ordinal))
+            .MaxBy(mount => mount.Length);
+    }
+}

@@ -1,0 +1,47 @@
+using ActorCluster.Conferences;
+
+namespace ActorCluster.ChatRooms;
+
+/// <summary>The one rule for what a user may read of a room. Every path that sends room content asks it, and none trusts a client's cursor.</summary>
+/// <param name="Since">Sequence of the user's join; 0 if the user is no member, and may read nothing.</param>
+/// <param name="From">The first event that the user may read.</param>
+/// <param name="Head">The room's newest event when it said so. Later events are for a stream alone, which sees the membership end.</param>
+internal readonly record struct RoomAccess(long Since, long From, long Head)
+{
+    public bool IsMember => Since > 0;
+
+    public static RoomAccess Of(RoomStanding standing) => new(standing.JoinedSeq, standing.ReadsFrom, standing.Head);
+
+    /// <summary>After a join that succeeded.</summary>
+    public static RoomAccess Of(string room, RoomReply joined) =>
+        new(joined.Since, Math.Max(FirstOf(RoomKey.KindOf(room), joined.Since), joined.ReadsFrom), Math.Max(joined.Head, joined.Since));
+
+    /// <summary>By a row of the user's own list, which does not say when a conference admitted the user.</summary>
+    public static RoomAccess Of(OwnRoom own) =>
+        RoomKey.KindOf(own.Room) is var kind && kind == RoomKind.Conference ? default : new(own.Since, FirstOf(kind, own.Since), own.Head);
+
+    /// <summary>After a leave, for what came before it. Only in a public room is that known without the membership that has ended.</summary>
+    public static RoomAccess OfFormerMember(string room, long leftAt) => RoomKey.KindOf(room) == RoomKind.Public ? new(leftAt - 1, 1, leftAt) : default;
+
+    /// <summary>The first event that a member of a chat room may read.</summary>
+    public static long FirstOf(RoomKind kind, long since) => kind == RoomKind.Private ? since : 1;
+
+    public bool Covers(long seq) => IsMember && seq >= From && seq <= Head;
+
+    /// <summary>The nearest cursor from which a stream or a page may go on. One beyond the head would skip the end of the membership.</summary>
+    public long Clamp(long after) => Math.Max(From - 1, Math.Min(after, Head));
+
+    /// <summary>An item as the user sees it: without the new text of a message that the user may not read.</summary>
+    public RoomItem Shown(RoomItem item) =>
+        item.Event is RoomEvent.Edited edited && edited.Of < From ? item with { Event = edited with { Text = null }, Encoded = null } : item;
+
+    /// <summary>Whether an item ends this membership. It is the last one that the user gets.</summary>
+    public bool EndsWith(RoomItem item, string user) => item.Seq > Since && item.Event switch
+    {
+        RoomEvent.Left left => left.User == user,
+        ConferenceEvent.Did { Act: ConferenceAct.End } => true,
+        ConferenceEvent.Did { Act: ConferenceAct.Remove } removed => removed.Whom == user,
+        RoomEvent.Managed { Act: RoomAct.Remove or RoomAct.Ban } removed => removed.Whom == user,
+        _ => false,
+    };
+}

@@ -1,0 +1,110 @@
+using System.Text.RegularExpressions;
+using Npgsql;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>Reads a connection string in Npgsql's form, or in one of libpq's two: a URL, or <c>key=value</c> separated by spaces.</summary>
+/// <remarks>No message quotes the text or a value in it, since any part may be a password.</remarks>
+internal static partial class PostgresText
+{
+    /// <summary>The parameters of libpq that have a counterpart in Npgsql.</summary>
+    private static readonly Dictionary<string, string> s_keys = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["host"] = "Host",
+        ["hostaddr"] = "Host",
+        ["port"] = "Port",
+        ["user"] = "Username",
+        ["password"] = "Password",
+        ["dbname"] = "Database",
+        ["passfile"] = "Passfile",
+        ["options"] = "Options",
+        ["connect_timeout"] = "Timeout",
+        ["application_name"] = "Application Name",
+        ["sslmode"] = "SSL Mode",
+        ["sslcert"] = "SSL Certificate",
+        ["sslkey"] = "SSL Key",
+        ["sslpassword"] = "SSL Password",
+        ["sslrootcert"] = "Root Certificate",
+        ["sslnegotiation"] = "SSL Negotiation",
+        ["channel_binding"] = "Channel Binding",
+        ["gssencmode"] = "GSS Encryption Mode",
+        ["target_session_attrs"] = "Target Session Attributes",
+        ["search_path"] = "Search Path",
+        ["schema"] = "Search Path",
+        ["currentSchema"] = "Search Path",
+    };
+
+    public static bool IsUrl(string text) => Scheme().IsMatch(text);
+
+    /// <exception cref="FormatException">It cannot be read; the message says why.</exception>
+    public static NpgsqlConnectionStringBuilder Parse(string text)
+    {
+        try
+        {
+            var read = IsUrl(text) ? Of(PairsOfUrl(text)) : IsKeywords(text) ? Of(PairsOfKeywords(text)) : new NpgsqlConnectionStringBuilder(text);
+            if (string.IsNullOrEmpty(read.Host)) throw new FormatException("it names no Host");
+            // Text that has slipped into the host would be logged.
+            return read.Host.AsSpan().ContainsAny("=@;?") ? throw new FormatException("its Host is no host name") : read;
+        }
+        catch (Exception cause) when (cause is ArgumentException or InvalidCastException or OverflowException or KeyNotFoundException)
+        {
+            var key = (cause as ArgumentException)?.ParamName;
+            throw new FormatException(key is not null && new NpgsqlConnectionStringBuilder().ContainsKey(key)
+                ? $"the value of {key} is not valid"
+                : "it has an unknown keyword, or a value with ';' that is not in quotes");
+        }
+    }
+
+    /// <summary>Npgsql's form has a semicolon after its first value.</summary>
+    private static bool IsKeywords(string text) => Keyword().Match(text) is { Success: true, Index: 0 } first
+        && s_keys.ContainsKey(first.Groups["key"].Value) && !first.Value.Contains(';', StringComparison.Ordinal)
+        && (first.NextMatch() is { Success: true } second ? second.Index == first.Length : first.Length == text.Length);
+
+    private static IEnumerable<(string Key, string Value)> PairsOfKeywords(string text)
+    {
+        var matches = Keyword().Matches(text);
+        if (matches.Sum(match => match.Length) != text.Length) throw new FormatException("a value with spaces is not in single quotes");
+        return matches.Select(match => (match.Groups["key"].Value, Regex.Replace(match.Groups["value"].Value, @"\\(.)", "$1")));
+    }
+
+    private static IEnumerable<(string Key, string Value)> PairsOfUrl(string text)
+    {
+        if (Url().Match(text) is not { Success: true } url) throw new FormatException("it is no valid URL; encode special characters in the password, as %2F for '/'");
+        (string Key, string Value)[] parts = [.. ((string[])["user", "password", "host", "dbname"]).Select(key => (key, url.Groups[key].Value))];
+        var query = url.Groups["query"].Value.Split('&', StringSplitOptions.RemoveEmptyEntries).Select(pair => pair.Split('=', 2));
+        return parts.Concat(query.Select(pair => (pair[0], pair.ElementAtOrDefault(1) ?? ""))).Select(part => (part.Item1, Uri.UnescapeDataString(part.Item2)));
+    }
+
+    private static NpgsqlConnectionStringBuilder Of(IEnumerable<(string Key, string Value)> pairs)
+    {
+        var read = new NpgsqlConnectionStringBuilder();
+        string[] ports = [];
+        foreach (var (typed, value) in pairs.Where(pair => pair.Value.Length > 0))
+        {
+            var key = s_keys.GetValueOrDefault(typed) ?? throw new FormatException($"it has a parameter other than {string.Join(", ", s_keys.Keys)}");
+            if (key == "Port" && value.Contains(',', StringComparison.Ordinal)) ports = value.Split(',');
+            else if (key == "Root Certificate" && value == "system") continue; // What Npgsql does anyway.
+            else read[key] = key == "SSL Mode" ? value.Replace("-", "", StringComparison.Ordinal) : value;
+        }
+
+        if (ports.Length > 0) read.Host = string.Join(',', (read.Host ?? "").Split(',').Zip(ports, (host, port) => $"{host}:{port}"));
+        if (string.IsNullOrEmpty(read.SearchPath) && SearchPath().Match(read.Options ?? "") is { Success: true } path) read.SearchPath = path.Groups[1].Value;
+        return read;
+    }
+
+    [GeneratedRegex("^postgres(ql)?://", RegexOptions.IgnoreCase)]
+    private static partial Regex Scheme();
+
+    [GeneratedRegex("""
+        ^[a-z]+:// (?: (?<user>[^:/?@]*) (?: :(?<password>.*) )? @ )?
+        (?<host> (?: (?: \[[0-9a-f:.]+\] | [\w.%-]+ ) (?: :\d+ )? (?: ,(?!/) | (?=[/?]|$) ) )* )
+        (?: /(?<dbname>[^?@]*) )? (?: \?(?<query>.*) )? $
+        """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace, matchTimeoutMilliseconds: 1_000)]
+    private static partial Regex Url();
+
+    [GeneratedRegex(@"(?<key>\w+)\s*=\s*(?:'(?<value>(?:\\.|[^'\\])*)'|(?<value>(?:\\.|[^\s'\\])(?:\\.|[^\s\\])*))\s*")]
+    private static partial Regex Keyword();
+
+    [GeneratedRegex(@"search_path=(\w+)(?:\s|$)")]
+    private static partial Regex SearchPath();
+}

@@ -1,0 +1,34 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>Starts the web server before the actor system, so that health checks are answered while the node waits for its database or for others.</summary>
+/// <remarks>
+/// ASP.NET Core registers its server last, when the host is built, and offers no way to move it. Starting all services concurrently would break those
+/// that rely on their order. So the host's own list, which the container caches, is reordered for the start, and put back for the stop.
+/// </remarks>
+internal sealed class WebServerFirst(IServiceProvider services) : HostLifecycle
+{
+    private Action? _putBack;
+
+    public override Task StartingAsync(CancellationToken cancellationToken)
+    {
+        if (services.GetServices<IHostedService>() is not IHostedService[] order) return Task.CompletedTask;
+        var akka = Array.FindIndex(order, service => service.GetType().Name == "AkkaHostedService");
+        var web = Array.FindIndex(order, service => service.GetType().Name == "GenericWebHostService");
+        if (akka < 0 || web < akka) return Task.CompletedTask;
+
+        IHostedService[] before = [.. order];
+        IHostedService[] moved = [order[web], .. order[akka..web]];
+        moved.CopyTo(order, akka);
+        _putBack = () => before.CopyTo(order, 0);
+        return Task.CompletedTask;
+    }
+
+    public override Task StartedAsync(CancellationToken cancellationToken)
+    {
+        _putBack?.Invoke();
+        return Task.CompletedTask;
+    }
+}

@@ -1,0 +1,55 @@
+using System.Collections.Concurrent;
+using Akka.Actor;
+
+namespace ActorCluster.Nodes;
+
+/// <summary>Asks members whether their database has this node's row. If it has not, this node is on a copy. Thread-safe.</summary>
+/// <remarks>Nodes of 54aa57a do not answer; a node never joins them either unless their heartbeats move in its own database.</remarks>
+internal sealed class Admission(ActorSystem system, Life self)
+{
+    private const string ActorName = "admission";
+    private const string Known = "known";
+    private const string Unknown = "unknown";
+    private static readonly TimeSpan AnswersWithin = TimeSpan.FromSeconds(2);
+
+    private readonly ConcurrentDictionary<long, Task<object>> _answers = new();
+
+    /// <summary>Lets a member answer.</summary>
+    /// <param name="system">The member's.</param>
+    /// <param name="read">Reads its database now.</param>
+    public static void Serve(ActorSystem system, Func<Task<Roster>> read) => system.ActorOf(Props.Create(() => new Answerer(read)), ActorName);
+
+    /// <summary>True once the member has said that it does not know this node. Asks again until it has an answer.</summary>
+    public bool IsUnknownTo(Life member)
+    {
+        if (!_answers.TryGetValue(member.Id, out var answer) || answer is { IsCompleted: true, IsCompletedSuccessfully: false })
+        {
+            var question = $"{member.Id} {self.Id}";
+            answer = _answers[member.Id] = system.ActorSelection($"{member.Address}/user/{ActorName}").Ask<object>(question, AnswersWithin);
+        }
+
+        return answer is { IsCompletedSuccessfully: true, Result: Unknown };
+    }
+
+    private sealed class Answerer(Func<Task<Roster>> read) : UntypedActor
+    {
+        protected override void OnReceive(object message)
+        {
+            if (message is string question && question.Split(' ') is [var member, var asker]) _ = AnswerAsync(member, asker, Sender);
+        }
+
+        private async Task AnswerAsync(string member, string asker, IActorRef sender)
+        {
+            try
+            {
+                var ids = (await read().ConfigureAwait(false)).Lives.Select(life => $"{life.Id}").ToHashSet();
+                // A node that has merely taken over the member's address belongs to another cluster, and has nothing to say.
+                if (ids.Contains(member)) sender.Tell(ids.Contains(asker) ? Known : Unknown, ActorRefs.NoSender);
+            }
+            catch (StoreAwayException)
+            {
+                // The asker tries again.
+            }
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using ActorCluster.Persistence;
+using Microsoft.Data.Sqlite;
+
+namespace ActorCluster.Nodes;
+
+/// <summary>Where a database was last served. The record travels with every copy, so it differs from where the copy is.</summary>
+/// <param name="Here">Where this database is.</param>
+/// <param name="Before">Where nodes last served it; null if that is not recorded.</param>
+internal sealed record StoreOrigin(string Here, string? Before)
+{
+    public const string Table = "ac_origin";
+
+    /// <summary>It was copied or moved. A disk snapshot or a standby keeps its server's identity and does not count.</summary>
+    public bool HasMoved => Before is not null && Before != Here;
+
+    public string? Warning => HasMoved
+        ? "The database is a copy, or was moved: nodes last served it in another place. If the original still runs, these are two clusters, " +
+          "and both run the jobs that were queued. Stop this node unless that is intended."
+        : null;
+
+    public static IEnumerable<string> Statements(StoreAddress store) =>
+        [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), place TEXT NOT NULL)"];
+
+    public static async Task<StoreOrigin> ReadAsync(StoreSession db, StoreAddress store) => new(
+        await PlaceOfAsync(db, store).ConfigureAwait(false),
+        await db.AskAsync($"SELECT place FROM {store.Table(Table)}").ConfigureAwait(false) as string);
+
+    /// <summary>The same for all nodes of one database, whichever address they reach it by.</summary>
+    public static async Task<string> PlaceOfAsync(StoreSession db, StoreAddress store)
+    {
+        if (!store.IsPostgres) return SqliteMeetingPlace.RealPathOf(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource);
+        var server = await db.AskAsync("SELECT has_function_privilege('pg_control_system()', 'EXECUTE')").ConfigureAwait(false) is true
+            ? await db.AskAsync("SELECT CAST(system_identifier AS text) FROM pg_control_system()").ConfigureAwait(false)
+            : "";
+        return $"{server}/{await db.AskAsync("SELECT current_database()").ConfigureAwait(false)}/{store.Schema}";
+    }
+
+    public Task<int> WriteAsync(StoreSession db, StoreAddress store) =>
+        db.RunAsync($"INSERT INTO {store.Table(Table)} VALUES(1, @place) ON CONFLICT (one) DO UPDATE SET place = excluded.place", ("place", Here));
+}

@@ -1,0 +1,68 @@
+using System.Text.RegularExpressions;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>Applies the migrations that a database lacks, and records them there.</summary>
+internal static partial class Migrations
+{
+    public const string Table = "ac_migration";
+
+    /// <summary>A statement that waits for a table lock holds up all writers behind it, so it gives up soon and is tried again.</summary>
+    private const int LockWaitMs = 250;
+
+    /// <summary>Runs in the caller's transaction, under the lock that lets one node prepare the database at a time.</summary>
+    /// <remarks>Where nothing is missing it only reads. Records of a newer release are passed over.</remarks>
+    public static async Task ApplyAsync(StoreSession db, StoreAddress store, IEnumerable<Migration> migrations)
+    {
+        var table = store.Table(Table);
+        var isRecorded = await ExistsAsync(db, store, Table).ConfigureAwait(false);
+        var applied = isRecorded
+            ? await db.ReadAsync(row => (row.GetString(0), row.GetInt32(1)), $"SELECT feature, number FROM {table}").ConfigureAwait(false)
+            : [];
+        var missing = migrations.Where(migration => !applied.Contains((migration.Feature, migration.Number))).ToList();
+        if (missing.Count == 0) return;
+
+        if (store.IsPostgres)
+        {
+            await db.RunAsync($"SET LOCAL lock_timeout = {LockWaitMs}").ConfigureAwait(false);
+            await MakeSchemaAsync(db, store).ConfigureAwait(false);
+        }
+
+        if (!isRecorded)
+        {
+            await db.RunAsync($"CREATE TABLE {table}(feature TEXT NOT NULL, number INTEGER NOT NULL, applied_at BIGINT NOT NULL, PRIMARY KEY(feature, number))")
+                .ConfigureAwait(false);
+        }
+
+        foreach (var migration in missing)
+        {
+            foreach (var statement in migration.Statements(store)) await RunAsync(db, store, statement).ConfigureAwait(false);
+            await db.RunAsync($"INSERT INTO {table} VALUES(@feature, @number, {store.NowMs})", ("feature", migration.Feature), ("number", migration.Number))
+                .ConfigureAwait(false);
+        }
+
+        if (store.IsPostgres) await db.RunAsync("SET LOCAL lock_timeout = 0").ConfigureAwait(false);
+    }
+
+    /// <summary>Whether a table or an index of this name is there.</summary>
+    public static async Task<bool> ExistsAsync(StoreSession db, StoreAddress store, string name) => 0 < await (store.IsPostgres
+        ? db.CountAsync("SELECT count(to_regclass(@name))", ("name", store.Table(name)))
+        : db.CountAsync("SELECT count(*) FROM sqlite_master WHERE name = @name", ("name", name))).ConfigureAwait(false);
+
+    public static async Task MakeSchemaAsync(StoreSession db, StoreAddress store)
+    {
+        // Even IF NOT EXISTS takes a right to the whole database.
+        if (await db.CountAsync("SELECT count(*) FROM pg_namespace WHERE nspname = @schema", ("schema", store.Schema)).ConfigureAwait(false) == 0)
+            await db.RunAsync($"CREATE SCHEMA IF NOT EXISTS \"{store.Schema}\"").ConfigureAwait(false);
+    }
+
+    private static async Task RunAsync(StoreSession db, StoreAddress store, string statement)
+    {
+        // PostgreSQL locks the table and demands its ownership before it looks whether the index is there.
+        if (NewIndex().Match(statement) is { Success: true } index && await ExistsAsync(db, store, index.Groups[1].Value).ConfigureAwait(false)) return;
+        await db.RunAsync(statement).ConfigureAwait(false);
+    }
+
+    [GeneratedRegex(@"^CREATE INDEX IF NOT EXISTS (\w+)")]
+    private static partial Regex NewIndex();
+}

@@ -1,0 +1,121 @@
+using Npgsql;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>Chooses the host of a connection string that takes writes, and keeps it until it fails. Thread-safe.</summary>
+/// <remarks>
+/// Npgsql is only ever given one host. With several it dials a silent host again every 10 seconds, and marks a healthy host as down when one
+/// session is terminated.
+/// </remarks>
+internal sealed class PostgresHosts
+{
+    public const string ReadOnly =
+        "The database takes no writes: it is a standby, or in recovery. Promote it, or name the primary too (Host=db1,db2).";
+
+    private const int ProbeSeconds = 3;
+
+    /// <summary>How long a host that takes writes waits for the answer of one that is listed before it.</summary>
+    private static readonly TimeSpan Precedence = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _lock = new();
+    private readonly string _connectionString;
+    private readonly string[] _hosts;
+    private volatile Choice? _current;
+    private Task<Choice>? _search;
+
+    public PostgresHosts(string connectionString)
+    {
+        _connectionString = connectionString;
+        var text = new NpgsqlConnectionStringBuilder(connectionString);
+        // The tool may be sent to a standby on purpose; that choice stays Npgsql's.
+        var wantsPrimary = text.TargetSessionAttributes is null or "read-write" or "primary";
+        _hosts = wantsPrimary ? text.Host!.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) : [text.Host!];
+        if (_hosts is [var only]) _current = new Choice(only);
+    }
+
+    public bool AreSeveral => _hosts.Length > 1;
+
+    /// <summary>The host in use; null before the first search.</summary>
+    public Choice? Current => _current;
+
+    /// <summary>Asks all hosts at once. Callers that come meanwhile share the search.</summary>
+    /// <exception cref="NpgsqlException">No host takes writes.</exception>
+    public Task<Choice> FindAsync()
+    {
+        lock (_lock) return _search is { IsCompleted: false } running ? running : _search = Task.Run(SearchAsync);
+    }
+
+    /// <summary>The connection string for one host.</summary>
+    public NpgsqlConnectionStringBuilder For(string host)
+    {
+        var text = new NpgsqlConnectionStringBuilder(_connectionString) { Host = host, Enlist = false };
+        text.Remove("Search Path"); // Set in the session instead: PgBouncer refuses it as a startup parameter.
+        if (!host.Contains(',', StringComparison.Ordinal)) text.Remove("Target Session Attributes");
+        return text;
+    }
+
+    /// <exception cref="NpgsqlException">The server is read-only.</exception>
+    public static async Task ExpectWritableAsync(NpgsqlConnection connection)
+    {
+        await using var command = new NpgsqlCommand("SHOW transaction_read_only", connection) { CommandTimeout = ProbeSeconds };
+        if (await command.ExecuteScalarAsync().ConfigureAwait(false) is not "off") throw new NpgsqlException(ReadOnly);
+    }
+
+    private async Task<Choice> SearchAsync()
+    {
+        // The host in use comes first: if it has recovered, a promoted standby beside it is another database.
+        var hosts = _hosts.OrderBy(host => host != _current?.Host).ToList();
+        var probes = hosts.ConvertAll(ProbeAsync);
+        await foreach (var probe in Task.WhenEach(probes).ConfigureAwait(false))
+        {
+            if (probe.Result is not null) continue;
+            await Task.WhenAny(Task.WhenAll(probes.Take(probes.IndexOf(probe))), Task.Delay(Precedence)).ConfigureAwait(false);
+            return Choose(hosts[probes.FindIndex(p => p is { IsCompleted: true, Result: null })]);
+        }
+
+        var failures = probes.ConvertAll(probe => probe.Result!);
+        throw failures.Find(cause => cause is PostgresException { IsTransient: false })
+            ?? new NpgsqlException(string.Join(" ", hosts.Zip(failures, (host, cause) => $"{host}: {cause.Message.TrimEnd('.')}.")));
+    }
+
+    private Choice Choose(string host)
+    {
+        var before = _current;
+        if (before?.Host == host) return before;
+        var choice = _current = new Choice(host);
+        before?.Leave();
+        return choice;
+    }
+
+    /// <returns>Why the host cannot be used; null if it can.</returns>
+    private async Task<Exception?> ProbeAsync(string host)
+    {
+        var text = For(host);
+        text.Pooling = false;
+        text.Timeout = ProbeSeconds;
+        try
+        {
+            await using var connection = new NpgsqlConnection(text.ConnectionString);
+            await connection.OpenAsync().ConfigureAwait(false);
+            await ExpectWritableAsync(connection).ConfigureAwait(false);
+            return null;
+        }
+        catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
+        {
+            return cause;
+        }
+    }
+
+    /// <summary>A host, for as long as it is in use.</summary>
+    internal sealed class Choice(string host)
+    {
+        private readonly CancellationTokenSource _left = new();
+
+        public string Host => host;
+
+        /// <summary>Cancelled when another host has taken its place: nothing more may be sent to this one.</summary>
+        public CancellationToken Left => _left.Token;
+
+        public void Leave() => _ = _left.CancelAsync();
+    }
+}

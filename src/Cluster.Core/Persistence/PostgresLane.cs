@@ -1,0 +1,163 @@
+using System.Diagnostics;
+using Npgsql;
+using NpgsqlTypes;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>One connection of <see cref="PostgresWriter"/>, opened again after a failure. One call at a time.</summary>
+internal sealed class PostgresLane : IAsyncDisposable
+{
+    /// <summary>A proxy or an administrator may have ended a connection that was idle for so long, so it is tried before a write relies on it.</summary>
+    private static readonly TimeSpan DoubtfulAfter = TimeSpan.FromSeconds(5);
+
+    private static readonly NpgsqlDbType[] s_types =
+    [
+        NpgsqlDbType.Array | NpgsqlDbType.Text, NpgsqlDbType.Array | NpgsqlDbType.Bigint, NpgsqlDbType.Bigint,
+        NpgsqlDbType.Array | NpgsqlDbType.Integer, NpgsqlDbType.Array | NpgsqlDbType.Text, NpgsqlDbType.Array | NpgsqlDbType.Bytea,
+        NpgsqlDbType.Array | NpgsqlDbType.Text, NpgsqlDbType.Array | NpgsqlDbType.Bigint,
+    ];
+
+    private readonly StoreAddress _store;
+    private readonly string _insert;
+    private readonly string _insertTagged;
+    private StoreSession? _db;
+    private NpgsqlCommand? _prepared;
+    private long _usedAt;
+
+    public PostgresLane(StoreAddress store)
+    {
+        _store = store;
+        var table = store.Table(JournalSchema.Journal);
+        // All or nothing: no row where one actor's events do not follow on.
+        _insert = $"""
+            INSERT INTO {table}(persistence_id, sequence_number, created, identifier, manifest, message, deleted)
+            SELECT id, seq, $3, serializer, manifest, message, false FROM unnest($1, $2, $4, $5, $6) r(id, seq, serializer, manifest, message)
+            WHERE NOT EXISTS (
+                SELECT FROM unnest($7, $8) f(id, seq)
+                WHERE NOT EXISTS (SELECT FROM {table} j WHERE j.persistence_id = f.id AND j.sequence_number = f.seq))
+            """;
+        _insertTagged = $"""
+            WITH j AS ({_insert} RETURNING ordering, persistence_id, sequence_number),
+            t AS (INSERT INTO {store.Table(JournalSchema.Tags)}(ordering_id, tag, persistence_id, sequence_nr)
+                SELECT ordering, tag, persistence_id, sequence_number
+                FROM j JOIN unnest($9, $10, $11) t(id, seq, tag) ON id = persistence_id AND seq = sequence_number
+                ON CONFLICT DO NOTHING)
+            SELECT count(*) FROM j
+            """;
+    }
+
+    /// <summary>False where they do not all continue their journals; then nothing was written.</summary>
+    public async Task<bool> TryInsertAsync(List<EventsWork> writes)
+    {
+        try
+        {
+            var db = await SessionAsync().ConfigureAwait(false);
+            if (writes.TrueForAll(w => w.Beside.Count == 0)) return await InsertAsync(db, writes).ConfigureAwait(false);
+            await using var transaction = await db.BeginAsync().ConfigureAwait(false);
+            if (!await InsertAsync(db, writes).ConfigureAwait(false)) return false;
+            await db.RunAllAsync(writes.SelectMany(w => w.Beside)).ConfigureAwait(false);
+            await transaction.CommitAsync().ConfigureAwait(false);
+            return true;
+        }
+        catch (PostgresException conflict) when (conflict.SqlState == PostgresErrorCodes.UniqueViolation)
+        {
+            return false;
+        }
+        catch (Exception)
+        {
+            await DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    /// <summary>Runs statements in one commit.</summary>
+    public async Task RunAsync(List<StoreStatement> statements)
+    {
+        try
+        {
+            var db = await SessionAsync().ConfigureAwait(false);
+            await using var transaction = statements.Count > 1 ? await db.BeginAsync().ConfigureAwait(false) : null;
+            await db.RunAllAsync(statements).ConfigureAwait(false);
+            if (transaction is not null) await transaction.CommitAsync().ConfigureAwait(false);
+        }
+        catch (Exception)
+        {
+            await DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_db is not null) await _db.DisposeAsync().ConfigureAwait(false);
+        _db = null;
+        _prepared = null;
+    }
+
+    private async ValueTask<StoreSession> SessionAsync()
+    {
+        if (_db is not null && !(_db.IsUsable && (Stopwatch.GetElapsedTime(_usedAt) < DoubtfulAfter || await AnswersAsync(_db).ConfigureAwait(false))))
+            await DisposeAsync().ConfigureAwait(false);
+        _usedAt = Stopwatch.GetTimestamp();
+        return _db ??= await _store.OpenAsync(SessionKind.Writer).ConfigureAwait(false);
+    }
+
+    private static async Task<bool> AnswersAsync(StoreSession db)
+    {
+        var answer = db.RunAsync("SELECT 1");
+        await ((Task)answer).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return answer.IsCompletedSuccessfully;
+    }
+
+    private async Task<bool> InsertAsync(StoreSession db, List<EventsWork> writes)
+    {
+        var command = _prepared ??= await db.AwaitAsync(() => PrepareAsync((NpgsqlConnection)db.Connection)).ConfigureAwait(false);
+        var rows = writes.Sum(w => w.Entries.Count);
+        Fill(command, writes, rows);
+        var tags = writes.SelectMany(w => w.Entries.SelectMany(e => (e.Tags ?? []).Select(tag => (w.Id, e.Seq, Tag: tag)))).ToList();
+        if (tags.Count == 0) return await db.AwaitAsync(command.ExecuteNonQueryAsync).ConfigureAwait(false) == rows;
+
+        var tagged = new NpgsqlCommand(_insertTagged, command.Connection);
+        foreach (NpgsqlParameter parameter in command.Parameters) tagged.Parameters.Add(parameter.Clone());
+        foreach (var values in (object[])[tags.ConvertAll(t => t.Id), tags.ConvertAll(t => t.Seq), tags.ConvertAll(t => t.Tag)])
+            tagged.Parameters.Add(new NpgsqlParameter { Value = values });
+        return (long)(await db.AwaitAsync(tagged.ExecuteScalarAsync).ConfigureAwait(false))! == rows;
+    }
+
+    private async Task<NpgsqlCommand> PrepareAsync(NpgsqlConnection connection)
+    {
+        var command = new NpgsqlCommand(_insert, connection);
+        foreach (var type in s_types) command.Parameters.Add(new NpgsqlParameter { NpgsqlDbType = type });
+        await command.PrepareAsync().ConfigureAwait(false);
+        return command;
+    }
+
+    private static void Fill(NpgsqlCommand command, List<EventsWork> writes, int count)
+    {
+        var ids = new string[count];
+        var seqs = new long[count];
+        var serializers = new int[count];
+        var manifests = new string[count];
+        var messages = new byte[count][];
+        var at = 0;
+        foreach (var write in writes)
+        {
+            foreach (var entry in write.Entries)
+            {
+                ids[at] = write.Id;
+                seqs[at] = entry.Seq;
+                serializers[at] = entry.Serializer;
+                manifests[at] = entry.Manifest;
+                messages[at++] = entry.Message;
+            }
+        }
+
+        var following = writes.FindAll(w => w.Follows > 0);
+        object[] values =
+        [
+            ids, seqs, DateTime.UtcNow.Ticks, serializers, manifests, messages,
+            following.Select(w => w.Id).ToArray(), following.Select(w => w.Follows).ToArray(),
+        ];
+        for (var i = 0; i < values.Length; i++) command.Parameters[i].Value = values[i];
+    }
+}

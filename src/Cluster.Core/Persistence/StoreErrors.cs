@@ -1,0 +1,38 @@
+using System.Data.Common;
+using System.Net.Sockets;
+using Microsoft.Data.Sqlite;
+using Npgsql;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>Tells errors of the database that pass from those that a retry does not change.</summary>
+internal static class StoreErrors
+{
+    private const int SqliteCorrupt = 11;
+    private const int SqliteNotADatabase = 26;
+
+    /// <summary>One of the ways in which drivers, sockets and files report a failure.</summary>
+    public static bool IsOfTheStore(Exception cause) =>
+        cause is DbException or IOException or UnauthorizedAccessException or TimeoutException or InvalidOperationException or SocketException;
+
+    /// <summary>The driver's error if stored data is damaged; else null.</summary>
+    public static Exception? DamageIn(Exception? cause) => Find(cause, error => error
+        is SqliteException { SqliteErrorCode: SqliteCorrupt or SqliteNotADatabase }
+        or PostgresException { SqlState: PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted });
+
+    /// <summary>The database's encoding cannot hold a text of the statement.</summary>
+    public static bool IsUnfitText(Exception? cause) =>
+        Find(cause, error => error is PostgresException { SqlState: PostgresErrorCodes.UntranslatableCharacter }) is not null;
+
+    /// <summary>For the user: why the same call will never succeed. Null if a retry may.</summary>
+    public static string? Permanent(Exception? cause) =>
+        DamageIn(cause) is not null ? "The database is damaged here. An operator must restore a backup."
+        : IsUnfitText(cause) ? "The database's encoding cannot hold this name or text. Use other characters, or have the database converted to UTF8."
+        : null;
+
+    /// <summary>The driver's own words, without the details that may quote stored values.</summary>
+    public static string Describe(Exception cause) => (cause is PostgresException server ? server.MessageText : cause.Message).TrimEnd('.');
+
+    /// <summary>Akka's journal wraps what the driver throws.</summary>
+    private static Exception? Find(Exception? cause, Func<Exception, bool> fits) => cause is null || fits(cause) ? cause : Find(cause.InnerException, fits);
+}

@@ -1,0 +1,66 @@
+using System.Diagnostics;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>What has happened to this node's real writes and reads. A heartbeat may succeed while they fail. Thread-safe.</summary>
+internal sealed class StoreHealth
+{
+    private static readonly TimeSpan StalledAfter = TimeSpan.FromSeconds(10);
+
+    private readonly Lock _lock = new();
+    private int _commits;
+    private long _progressAt;
+    private int _isSuspect;
+
+    /// <summary>Why the last probe could not write; null if it could.</summary>
+    public string? ProbeFailure { get; set; }
+
+    /// <summary>Why nothing can be written; null while writes succeed.</summary>
+    public string? WriteFault
+    {
+        get
+        {
+            lock (_lock)
+            {
+                var isStalled = _commits > 0 && Stopwatch.GetElapsedTime(_progressAt) > StalledAfter;
+                return ProbeFailure ?? (isStalled ? $"no commit has ended for {StalledAfter.TotalSeconds} s" : null);
+            }
+        }
+    }
+
+    /// <summary>The first error that showed damaged data; it stays until the node restarts.</summary>
+    public string? Damage { get; private set; }
+
+    /// <summary>A write may have failed: the next probe finds out whether that lasts.</summary>
+    public void Suspect() => Volatile.Write(ref _isSuspect, 1);
+
+    /// <summary>Whether a probe is due. Clears the suspicion.</summary>
+    public bool TakeSuspicion() => Interlocked.Exchange(ref _isSuspect, 0) == 1 || ProbeFailure is not null;
+
+    public void CommitBegins()
+    {
+        lock (_lock)
+        {
+            if (_commits++ == 0) _progressAt = Stopwatch.GetTimestamp();
+        }
+    }
+
+    public void CommitEnded(List<StoreWork> writes)
+    {
+        lock (_lock)
+        {
+            _commits--;
+            _progressAt = Stopwatch.GetTimestamp();
+        }
+
+        if (writes.Find(write => write.Failure is not (null or JournalConflictException)) is not { Failure: var cause }) return;
+        Suspect();
+        Saw(cause!);
+    }
+
+    /// <summary>Notes an error of any statement.</summary>
+    public void Saw(Exception cause)
+    {
+        if (StoreErrors.DamageIn(cause) is { } damage) Damage ??= StoreErrors.Describe(damage);
+    }
+}

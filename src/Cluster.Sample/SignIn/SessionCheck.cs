@@ -1,0 +1,69 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using System.Security.Claims;
+using Microsoft.AspNetCore.Authentication.Cookies;
+
+namespace ActorCluster.Sample.SignIn;
+
+/// <summary>Checks the session of each request's cookie in the database.</summary>
+internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> log)
+{
+    public const string Claim = "sid";
+
+    private const int RememberedMax = 100_000;
+    private static readonly object s_unchecked = new();
+
+    /// <summary>What was read last, for the time in which the database is unavailable: admins need the control centre most then.</summary>
+    private readonly ConcurrentDictionary<string, bool> _remembered = new(StringComparer.Ordinal);
+
+    public static string? SessionOf(ClaimsPrincipal user) => user.FindFirstValue(Claim);
+
+    /// <summary>Answers 503 where a cookie could not be checked. Pages would take any other refusal for a sign-out.</summary>
+    public static Task RefuseUnchecked(HttpContext context, RequestDelegate next)
+    {
+        var path = context.Request.Path;
+        if (!context.Items.ContainsKey(s_unchecked) || path.StartsWithSegments("/health") || path.StartsWithSegments("/CAMServer") || path == "/cluster/status")
+            return next(context);
+        var refusal = new Refusal("The accounts cannot be reached now. Try again in a moment.");
+        return Results.Json(refusal, AccountJson.Default.Refusal, statusCode: StatusCodes.Status503ServiceUnavailable).ExecuteAsync(context);
+    }
+
+    public async Task ValidateAsync(CookieValidatePrincipalContext context)
+    {
+        var user = context.Principal!;
+        var name = user.Identity!.Name!;
+        var issued = context.Properties.IssuedUtc ?? DateTimeOffset.UnixEpoch;
+        var isOfEarlierRelease = SessionOf(user) is null;
+        var id = SessionOf(user) ?? $"{issued.ToUnixTimeSeconds()} {name}";
+        if (isOfEarlierRelease) ((ClaimsIdentity)user.Identity).AddClaim(new Claim(Claim, id));
+
+        bool lasts;
+        try
+        {
+            var found = await sessions.ReadAsync([id]);
+            if (isOfEarlierRelease && found.Count == 0)
+            {
+                sessions.Adopt(id, name, issued);
+                found = await sessions.ReadAsync([id]);
+            }
+
+            Remember(id, lasts = found.GetValueOrDefault(id));
+        }
+        catch (Exception cause) when (cause is DbException or IOException or TimeoutException)
+        {
+            if (!_remembered.TryGetValue(id, out lasts))
+            {
+                log.SessionUnchecked(cause.Message);
+                context.HttpContext.Items[s_unchecked] = true;
+            }
+        }
+
+        if (!lasts) context.RejectPrincipal();
+    }
+
+    public void Remember(string id, bool lasts)
+    {
+        if (!_remembered.ContainsKey(id) && _remembered.Count >= RememberedMax) _remembered.Clear();
+        _remembered[id] = lasts;
+    }
+}

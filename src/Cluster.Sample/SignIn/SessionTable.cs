@@ -1,0 +1,104 @@
+using System.Security.Cryptography;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Sample.SignIn;
+
+/// <summary>The sign-ins that cookies stand for. A session lasts while its account has the credential that it began with.</summary>
+/// <remarks>
+/// The credential is the password's hash, or the subject of an OpenID provider. So deleting an account, making it again and emptying its password all
+/// end its sessions, also when an operator does that by SQL.
+/// </remarks>
+internal sealed class SessionTable(SampleStore store, TimeProvider time)
+{
+    public static readonly TimeSpan Lifetime = TimeSpan.FromDays(14);
+
+    /// <summary>Times are seconds since 1970. A session that was signed out has an empty credential.</summary>
+    public static readonly string[] Statements =
+    [
+        "CREATE TABLE IF NOT EXISTS sample_session(id TEXT PRIMARY KEY, name TEXT NOT NULL, credential TEXT NOT NULL, expires BIGINT NOT NULL)",
+        // Cookies of 54aa57a name no session. They are good if they were issued after the account got its present credential.
+        "CREATE TABLE IF NOT EXISTS sample_credential(name TEXT PRIMARY KEY, credential TEXT NOT NULL, since BIGINT NOT NULL)",
+        $"INSERT INTO sample_credential SELECT name, {Credential}, 0 FROM sample_account WHERE TRUE ON CONFLICT DO NOTHING",
+    ];
+
+    private const string Credential = "coalesce(password, subject, '')";
+    private const int IdsPerRead = 500;
+
+    /// <summary>Returns the id of a new session.</summary>
+    /// <param name="name">Of the account.</param>
+    /// <param name="password">The hash that was verified, so that a reset in between is not missed; null for an OpenID account.</param>
+    /// <exception cref="IOException">The database does not answer.</exception>
+    public string Begin(string name, string? password)
+    {
+        var id = RandomNumberGenerator.GetHexString(32, lowercase: true);
+        var now = time.GetUtcNow();
+        using var db = store.Open();
+        db.Begin();
+        // A day later than the cookie, whose expiry each node judges by its own clock.
+        db.Run("DELETE FROM sample_session WHERE expires < @old", ("old", now.AddDays(-1).ToUnixTimeSeconds()));
+        db.Run(
+            $"INSERT INTO sample_session SELECT @id, name, {(password is null ? "subject" : "@password")}, @expires FROM sample_account WHERE name = @name",
+            ("id", id), ("name", name), ("password", password ?? ""), ("expires", (now + Lifetime).ToUnixTimeSeconds()));
+        db.Commit();
+        return id;
+    }
+
+    /// <summary>Gives a cookie of 54aa57a a session, unless it has had one, or its account was reset since it was issued.</summary>
+    /// <exception cref="IOException">The database does not answer.</exception>
+    public void Adopt(string id, string name, DateTimeOffset issued)
+    {
+        using var db = store.Open();
+        db.Begin();
+        NoteCredential(db, name, since: 0, time.GetUtcNow());
+        db.Run(
+            "INSERT INTO sample_session SELECT @id, name, credential, @expires FROM sample_credential WHERE name = @name AND since < @issued ON CONFLICT DO NOTHING",
+            ("id", id), ("name", name), ("issued", issued.ToUnixTimeSeconds()), ("expires", (issued + Lifetime).ToUnixTimeSeconds()));
+        db.Commit();
+    }
+
+    /// <exception cref="IOException">The database does not answer.</exception>
+    public void End(string id)
+    {
+        using var db = store.Open();
+        db.Run("UPDATE sample_session SET credential = '' WHERE id = @id", ("id", id));
+    }
+
+    /// <summary>Whether each of these sessions lasts. One that the database does not have is left out.</summary>
+    /// <exception cref="System.Data.Common.DbException">The database does not answer.</exception>
+    public async Task<Dictionary<string, bool>> ReadAsync(IEnumerable<string> ids)
+    {
+        var found = new Dictionary<string, bool>(StringComparer.Ordinal);
+        foreach (var some in ids.Chunk(IdsPerRead))
+        {
+            var statement = new StoreStatement(
+                $"""
+                SELECT id, CASE WHEN credential <> '' AND credential = {Credential} THEN 1 ELSE 0 END
+                FROM sample_session s LEFT JOIN sample_account a ON a.name = s.name
+                WHERE id IN ({string.Join(", ", some.Select((_, i) => $"@id{i}"))})
+                """,
+                [.. some.Select((id, i) => ($"id{i}", (object)id))]);
+            foreach (var (id, lasts) in await store.Reader.ReadAsync(statement, row => (row.GetString(0), row.GetInt32(1) == 1))) found[id] = lasts;
+        }
+
+        return found;
+    }
+
+    /// <summary>Records an account's present credential.</summary>
+    /// <param name="db">In a transaction.</param>
+    /// <param name="name">Of the account.</param>
+    /// <param name="since">For a name that has no record.</param>
+    /// <param name="now">For one whose record has another credential.</param>
+    public static void NoteCredential(SampleSession db, string name, long since, DateTimeOffset now) => db.Run(
+        $"""
+        INSERT INTO sample_credential SELECT name, {Credential}, @since FROM sample_account WHERE name = @name
+        ON CONFLICT (name) DO UPDATE SET credential = excluded.credential, since = @now WHERE sample_credential.credential <> excluded.credential
+        """,
+        ("name", name), ("since", since), ("now", now.ToUnixTimeSeconds()));
+
+    /// <summary>The same password has a stronger hash now: its sessions go on.</summary>
+    public static void Rehashed(SampleSession db, string name, string before, string after)
+    {
+        foreach (var table in (string[])["sample_session", "sample_credential"])
+            db.Run($"UPDATE {table} SET credential = @after WHERE name = @name AND credential = @before", ("name", name), ("before", before), ("after", after));
+    }
+}

@@ -1,0 +1,22 @@
+namespace ActorCluster.Sample;
+
+/// <summary>What <c>--help</c> prints.</summary>
+internal static class Usage
+{
+    public const string Text = """
+        Runs one node of an ActorCluster: chat, presence, conferences and the control centre.
+
+        Usage: Cluster.Sample [--urls http://localhost:8080] [--KEY VALUE]...
+
+          --Cluster:Node:Name NAME       unique in the cluster; node1 by default
+          --Cluster:Node:Link HOST:PORT  where other nodes reach this one
+          --Cluster:Node:Clients URL     where browsers reach this node
+          --Cluster:Data FOLDER          this node's files; data by default
+          --Cluster:Store:Postgres TEXT  the database of nodes on several machines; else SQLite in the data folder
+          --Cluster:SecretFile FILE      holds the secret that all nodes share
+
+        Settings also come from appsettings.json and the environment (Cluster__Node__Name). docs/operations.md lists them all.
+        """;
+
+    public static bool IsAsked(string[] args) => args is ["help" or "/?", ..] || args.Any(word => word is "--help" or "-h" or "-?");
+}

@@ -1,0 +1,85 @@
+using System.Collections.Concurrent;
+using ActorCluster.Client;
+
+namespace ActorCluster.Gateway.Tests;
+
+/// <summary>Real clients of a real node, whose database changes while it is stopped.</summary>
+public sealed class StoredHistoryTests : IDisposable
+{
+    private readonly TempFolder _folder = new();
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(8)]
+    public async Task A_client_that_stayed_open_over_a_restore_shows_what_the_room_has_now(int saidAfter)
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var node = await RealNode.StartAsync(_folder);
+        var url = node.Url;
+        await using var reader = new ClusterClient(new ClusterClientOptions { Hosts = [url], User = "kim" });
+        var shown = new ConcurrentDictionary<long, string?>();
+        reader.ItemsReceived += got => got.Items.ToList().ForEach(item => shown[item.Seq] = item.Text);
+        reader.Rewound += rewound => shown.Keys.Where(seq => seq > rewound.After).ToList().ForEach(seq => shown.TryRemove(seq, out _));
+        await using (node)
+        {
+            await reader.ConnectAsync(cancel);
+            await reader.JoinAsync("yard", cancel);
+            await reader.SayAsync("yard", "kept", cancel);
+            _folder.Execute($"VACUUM INTO '{_folder.At("backup.db")}'");
+            for (var i = 0; i < 6; i++) await reader.SayAsync("yard", "lost", cancel);
+            await ShowsAsync(["kept", .. Enumerable.Repeat("lost", 6)]);
+        }
+
+        foreach (var file in Directory.GetFiles(_folder.At(""), "cluster.db*")) File.Delete(file);
+        File.Move(_folder.At("backup.db"), _folder.At("cluster.db"));
+        await using (var elsewhere = await RealNode.StartAsync(_folder))
+        await using (var writer = await ChatUser.ConnectAsync("kim", elsewhere.Url))
+            for (var i = 0; i < saidAfter; i++) await writer.Client.SayAsync("yard", "new", cancel);
+        await using var back = await RealNode.StartAsync(_folder, url: url);
+
+        await ShowsAsync(["kept", .. Enumerable.Repeat("new", saidAfter)]);
+
+        Task ShowsAsync(string[] texts) => Eventually.IsAsync(string.Join(' ', texts), () => Texts().SequenceEqual(texts), () => string.Join(' ', Texts()));
+        IEnumerable<string?> Texts() => shown.ToArray().OrderBy(item => item.Key).Select(item => item.Value);
+    }
+
+    [Fact]
+    public async Task What_is_older_than_the_retention_is_not_read_and_leaves_the_database_while_members_and_numbers_stay()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        string file;
+        await using (var node = await RealNode.StartAsync(_folder))
+        await using (var lea = await ChatUser.ConnectAsync("lea", node.Url))
+        await using (var raw = await RawClient.GreetAsync(node.Url, "lea"))
+        {
+            await lea.Client.JoinAsync("visited", cancel);
+            var plan = await lea.Client.AttachAsync("visited", "plan.txt", new MemoryStream([1, 2, 3]), cancel: cancel);
+            await lea.Client.SayAsync("visited", "old words", [plan], cancel: cancel);
+            file = plan.Id;
+            string[] commands =
+            [
+                "\"join\",\"room\":\"quiet\"", "\"say\",\"room\":\"quiet\",\"text\":\"old words\"", "\"do\",\"room\":\"quiet\",\"act\":\"ban\",\"whom\":\"kim\"",
+                "\"join\",\"direct\":\"kim\"", "\"say\",\"direct\":\"kim\",\"text\":\"old words\"",
+                "\"join\",\"conference\":\"over\"", "\"say\",\"conference\":\"over\",\"text\":\"old words\"", "\"do\",\"conference\":\"over\",\"act\":\"end\"",
+            ];
+            foreach (var (id, command) in commands.Index()) Assert.Equal("ok", (string?)(await raw.AskAsync(id + 1, $"\"cmd\":{command}"))["op"]);
+        }
+
+        _folder.Execute("UPDATE ac_journal SET created = created - 400 * 864000000000");
+        await using var later = await RealNode.StartAsync(_folder);
+        await using var client = await RawClient.GreetAsync(later.Url, "lea");
+
+        Assert.Empty((await client.AskAsync(1, "\"cmd\":\"history\",\"room\":\"visited\",\"after\":0,\"limit\":9"))["items"]!.AsArray());
+        Assert.Empty((await client.AskAsync(2, "\"cmd\":\"search\",\"text\":\"old\",\"limit\":9"))["found"]!.AsArray());
+        Assert.Equal("NoSuchFile", (string?)(await client.AskAsync(3, $"\"cmd\":\"file\",\"room\":\"visited\",\"file\":\"{file}\""))["code"]);
+        const string Left = "SELECT (SELECT count(*) FROM ac_journal WHERE instr(message, 'old words') OR NOT deleted) + (SELECT count(*) FROM ac_file)";
+        await Eventually.IsAsync("no old row is left", () => _folder.Execute(Left) is 0L, () => $"{_folder.Execute(Left)} rows", TimeSpan.FromSeconds(90));
+
+        Assert.Equal(4, (long)(await client.AskAsync(4, "\"cmd\":\"say\",\"room\":\"quiet\",\"text\":\"new words\""))["seq"]!);
+        await using var kim = await RawClient.GreetAsync(later.Url, "kim");
+        Assert.Equal("Removed", (string?)(await kim.AskAsync(1, "\"cmd\":\"join\",\"room\":\"quiet\""))["code"]);
+        Assert.Equal("Ended", (string?)(await kim.AskAsync(2, "\"cmd\":\"join\",\"conference\":\"over\""))["code"]);
+    }
+
+    public void Dispose() => _folder.Dispose();
+}
