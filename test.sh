@@ -1,5 +1,7 @@
 #!/usr/bin/env bash
 # Builds everything, checks the formatting, runs every test, and ends with "N passed, N failed". Needs the .NET 10 SDK; installs the rest.
+# ./test.sh --quick: only the tests that need no browser, balancer, other outside program, mount or namespace. Installs nothing.
+# ./test.sh --days-ahead 730 [other arguments]: the same with the wall clock of every process set forward.
 # ./test.sh --without-media: leaves out the tests with a real media server and browsers, and does not install these.
 # ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--scenario NAME] [--json]: faults on real processes and networks for so long, instead of the tests.
 set -u
@@ -11,11 +13,48 @@ say() { printf '\n== %s (%s s)\n' "$1" "$SECONDS"; }
 fail() { echo "test: $1" >&2; exit 1; }
 
 command -v dotnet >/dev/null 2>&1 || fail "dotnet is not on the PATH; install the .NET 10 SDK."
+
+passed=0 failed=0
+log=$(mktemp) || exit 2
+trap 'rm -f "$log" "$log".*' EXIT
+
+build() {
+  say "Build"
+  dotnet restore ActorCluster.sln --locked-mode -v quiet || fail "the restore differs from the lock files, or a package is missing."
+  dotnet build ActorCluster.sln -c Release --no-restore -v quiet --nologo || fail "the build failed."
+}
+run_tests() { # project, further arguments of dotnet test
+  timeout --kill-after=30 900 dotnet test "tests/$1" -c Release --no-build --nologo --logger "console;verbosity=normal" "${@:2}" | tee "$log.$1" | grep -av '^ *Passed '
+}
+count_tests() { # project
+  # A skipped test counts as failed: what cannot run says so and fails.
+  read -r p f s < <(sed -n 's/^ *Passed: *\([0-9]*\).*/p \1/p; s/^ *Failed: *\([0-9]*\).*/f \1/p; s/^ *Skipped: *\([0-9]*\).*/s \1/p' "$log.$1" |
+    awk '{n[$1]+=$2} END {print n["p"]+0, n["f"]+0, n["s"]+0}')
+  passed=$((passed + p)) failed=$((failed + f + s))
+  if ! grep -aq '^Test Run Successful' "$log.$1" && [ "$f" = 0 ]; then echo "test: $1 did not end as it should." >&2; failed=$((failed + 1)); fi
+}
+finish() {
+  say "Done"
+  echo "$passed passed, $failed failed"
+  [ "$failed" = 0 ] && [ "$passed" -gt 0 ]
+  exit
+}
+
+if [ "$*" = --quick ]; then
+  build
+  say "Tests in one process, beside tests of real processes"
+  run_tests Cluster.MultiNode.Tests --filter 'Needs!=root&Needs!=program' &
+  for name in Core Gateway Client; do run_tests "Cluster.$name.Tests"; done
+  wait
+  for name in Core Gateway Client MultiNode; do count_tests "Cluster.$name.Tests"; done
+  finish
+fi
+
 install() { # what, package, why
   say "Installing $1: $3"
   if [ "$(id -u)" = 0 ]; then as_root=""; elif command -v sudo >/dev/null 2>&1; then as_root="sudo"; else fail "$1 is missing; install it: apt-get install $2"; fi
   # These packages would start a server of their own; the tests start theirs.
-  case $2 in haproxy | nginx | redis-server)
+  case $2 in haproxy | nginx | redis-server | pgbouncer | coturn)
     echo "Its service stays off: systemctl unmask $2"
     $as_root mkdir -p /etc/systemd/system && $as_root ln -s /dev/null "/etc/systemd/system/$2.service" ;;
   esac
@@ -28,7 +67,21 @@ fi
 if [ "$(id -u)" = 0 ] && ! command -v iptables >/dev/null 2>&1; then install iptables iptables "the nemesis cuts networks with it"; fi
 command -v cc >/dev/null 2>&1 || command -v tcc >/dev/null 2>&1 || install "a C compiler" tcc "the nemesis gives nodes wrong clocks by a small library"
 
+if [ "${1:-}" = --days-ahead ]; then
+  [[ ${2:-} =~ ^[1-9][0-9]{0,3}$ ]] || fail "--days-ahead takes 1 to 9999 days."
+  ahead="$2" && shift 2
+fi
+set_clock() { # Only once all is installed and restored: package servers' certificates would seem to have expired.
+  [ -n "${ahead:-}" ] || return 0
+  "$(command -v cc || echo tcc)" -shared -fPIC -nostdlib -w -o "$log.clock.so" classic/tests/Cluster.MultiNode.Tests/Nemesis/wallclock.c || fail "the clock's library does not compile."
+  node -e 'process.stdout.write(new Uint8Array(BigInt64Array.of(BigInt(process.argv[1]) * 86400n).buffer))' "$ahead" >"$log.clock"
+  chmod a+rx "$log".clock*
+  export LD_PRELOAD="$log.clock.so" WALL_CLOCK="$log.clock"
+  say "It is now $(date +%F)"
+}
+
 if [ "${1:-}" = --nemesis ]; then
+  rm -f "$log"
   shift
   dotnet build tests/Cluster.MultiNode.Tests -c Release -v quiet --nologo >&2 || fail "the build failed."
   exec dotnet tests/Cluster.MultiNode.Tests/bin/Release/net10.0/Cluster.MultiNode.Tests.dll nemesis "$@"
@@ -38,10 +91,12 @@ command -v redis-server >/dev/null 2>&1 || install Redis redis-server "chat is m
 for balancer in haproxy nginx; do
   PATH=$PATH:/usr/sbin command -v $balancer >/dev/null 2>&1 || install $balancer $balancer "its file in deploy/ is run before three nodes"
 done
+[ -x /usr/sbin/pgbouncer ] || install PgBouncer pgbouncer "nodes are run through it"
+command -v turnserver >/dev/null 2>&1 || install coturn coturn "it must take the credentials that browsers get"
 
 media=yes
 if [ "${1:-}" = --without-media ]; then media=no; shift; fi
-[ $# = 0 ] || fail "'$1' is not known; there are --without-media and --nemesis."
+[ $# = 0 ] || fail "'$1' is not known; there are --quick, --without-media, --days-ahead and --nemesis."
 if [ $media = yes ]; then
   say "Janus and Chromium, where they are missing: conferences are held in browsers"
   tests/media-tools.sh || fail "Janus or Chromium could not be installed; ./test.sh --without-media does without."
@@ -54,13 +109,8 @@ if [ "$classic" != "$(cat classic.passed 2>/dev/null)" ] || ! git diff --quiet H
   classic/test.sh || fail "classic/test.sh failed. Once it passes, write its tree to the file beside it: git rev-parse HEAD:classic > classic.passed"
 fi
 
-say "Build"
-dotnet restore ActorCluster.sln --locked-mode -v quiet || fail "the restore differs from the lock files, or a package is missing."
-dotnet build ActorCluster.sln -c Release --no-restore -v quiet --nologo || fail "the build failed."
-
-passed=0 failed=0
-log=$(mktemp) || exit 2
-trap 'rm -f "$log"' EXIT
+build
+set_clock
 
 say "What released builds promised"
 promise/run.sh | tee "$log" | grep -v '^ok '
@@ -92,7 +142,7 @@ smoke() {
 # The build runs the analysers, with warnings as errors; this is the rest of what dotnet format looks at.
 nice dotnet format whitespace . --folder --exclude classic --verify-no-changes && nice dotnet format style ActorCluster.sln --no-restore --verify-no-changes --diagnostics IMPORTS &
 format=$!
-beside='^(persist.*|ask-remote|rooms|restore|placement|presence|jobs|schedules)$'
+beside='^(persist.*|ask-remote|rooms|expiry|restore|placement|presence|jobs|schedules)$'
 { smoke $(grep -Ev "$beside" <<<"$rows") & smoke $(grep -E "$beside" <<<"$rows"); wait; } | tee "$log"
 wait $format || fail "run: dotnet format ActorCluster.sln"
 runs=$(grep -c '^bench .* runs$' "$log")
@@ -105,13 +155,7 @@ for project in tests/*/*.csproj; do
     continue
   fi
   say "$name"
-  timeout --kill-after=30 900 dotnet test "$project" -c Release --no-build --nologo --logger "console;verbosity=normal" | tee "$log" | grep -v '^ *Passed '
-  # A skipped test counts as failed: what cannot run says so and fails.
-  read -r p f s < <(sed -n 's/^ *Passed: *\([0-9]*\).*/p \1/p; s/^ *Failed: *\([0-9]*\).*/f \1/p; s/^ *Skipped: *\([0-9]*\).*/s \1/p' "$log" | awk '{n[$1]+=$2} END {print n["p"]+0, n["f"]+0, n["s"]+0}')
-  passed=$((passed + p)) failed=$((failed + f + s))
-  if ! grep -q '^Test Run Successful' "$log" && [ "$f" = 0 ]; then echo "test: $name did not end as it should." >&2; failed=$((failed + 1)); fi
+  run_tests "$name"
+  count_tests "$name"
 done
-
-say "Done"
-echo "$passed passed, $failed failed"
-[ "$failed" = 0 ] && [ "$passed" -gt 0 ]
+finish

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Holds this build to what released ones promised, and ends with "N passed, N failed". Needs the .NET 10 SDK and PostgreSQL's programs.
+# ./run.sh --beside: instead builds each release from the repository's history, and runs it in one cluster with this build.
 set -u
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
 cd "$here" || exit 2
@@ -25,6 +26,13 @@ run() {
   # 0 and 1 stand behind the program's own figures.
   [ "$code" -le 1 ] || echo "FAILED  $1: ended with $code"
 }
+
+if [ "${1:-}" = --beside ]; then
+  for release in releases/*; do
+    checkout=$(./build-release.sh "$(basename "$release")") && dotnet "Programs/$out/Promise.Programs.dll" beside "$here/.." "$checkout" || exit 1
+  done
+  exit 0
+fi
 
 # Two at a time: most of them wait most of the time.
 {

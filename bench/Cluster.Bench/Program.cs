@@ -28,6 +28,7 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["restore"] = Restores.RunAsync,
     ["nodes"] = Scale.NodesAsync,
     ["rooms"] = Scale.RoomsAsync,
+    ["expiry"] = Expiries.RunAsync,
 };
 
 switch (args)

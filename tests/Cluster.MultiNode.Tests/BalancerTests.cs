@@ -7,6 +7,7 @@ using ActorCluster.MultiNode.Tests.Nodes;
 namespace ActorCluster.MultiNode.Tests;
 
 [Collection(nameof(NodeProcesses))]
+[Trait(Needs.Name, Needs.Program)]
 public sealed class BalancerTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);

@@ -4,6 +4,7 @@ namespace ActorCluster.MultiNode.Tests;
 
 /// <summary>A node that starts on a full disk says so once, waits, and starts when there is room: a unit that has ended with 64 would stay down.</summary>
 [Collection(nameof(NodeProcesses))]
+[Trait(Needs.Name, Needs.Root)]
 public sealed class FullDiskStartTests
 {
     [Theory]

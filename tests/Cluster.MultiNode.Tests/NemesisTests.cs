@@ -8,6 +8,7 @@ namespace ActorCluster.MultiNode.Tests;
 
 /// <summary>The nemesis as anybody runs it, for a short time.</summary>
 [Collection(nameof(NodeProcesses))]
+[Trait(Needs.Name, Needs.Root)]
 public sealed class NemesisTests(ITestOutputHelper output)
 {
     [Fact]

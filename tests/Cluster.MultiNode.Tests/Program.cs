@@ -2,10 +2,11 @@ using ActorCluster.MultiNode.Tests.Nemesis;
 using ActorCluster.MultiNode.Tests.Nodes;
 using Xunit.Runner.InProc.SystemConsole;
 
-// The tests, and beside them what they start: the nemesis, as anybody runs it, and a server that loses a message.
+// The tests, and beside them what they start: the nemesis, as anybody runs it, and two servers of their own.
 return args switch
 {
     ["nemesis", .. var rest] => await NemesisCommand.RunAsync(rest),
+    _ when args.Contains($"{BlockingServer.Flag}=true") => await BlockingServer.RunAsync(args),
     ["--urls", ..] => await LossyServer.RunAsync(args),
     _ => await ConsoleRunner.Run(args),
 };

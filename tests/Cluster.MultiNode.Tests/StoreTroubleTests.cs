@@ -44,6 +44,7 @@ public sealed class StoreTroubleTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Root)]
     public async Task A_full_disk_refuses_commands_and_serves_reads_and_is_forgotten_once_there_is_room()
     {
         using var folder = new TestFolder();

@@ -55,6 +55,12 @@ public sealed class PostgresServer : IDisposable
     /// <summary>As one of several hosts.</summary>
     public string Host => $"127.0.0.1:{_port}";
 
+    /// <summary>Holds its files, and belongs to the user that it runs as.</summary>
+    public string Folder => _folder.FullName;
+
+    /// <summary>What it has logged.</summary>
+    public string Log => File.ReadAllText(Path.Combine(Folder, "log"));
+
     private string Data => Path.Combine(_folder.FullName, "data");
 
     /// <summary>A schema that no other test uses.</summary>
@@ -79,6 +85,20 @@ public sealed class PostgresServer : IDisposable
     /// <summary>Starts it again after <see cref="Stop"/>.</summary>
     public void Start() => RunAsOwner("pg_ctl", "start", "-w", "-D", Data, "-l", Path.Combine(_folder.FullName, "log"), "-o",
         $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync={(_fsync ? "on" : "off")} -c max_connections=300 -c shared_buffers=64MB");
+
+    /// <summary>Starts it after <see cref="Stop"/> as a standby of nobody, so that it can be promoted.</summary>
+    public void StartAsStandby()
+    {
+        File.WriteAllText(Path.Combine(Data, "standby.signal"), "");
+        Start();
+    }
+
+    /// <summary>Dumps its database into another one of this server.</summary>
+    public void Copy(string database)
+    {
+        var login = $"-h 127.0.0.1 -p {_port} -U {User}";
+        Run("sh", "-c", $"{_bin}/pg_dump {login} postgres | {_bin}/psql -q -v ON_ERROR_STOP=1 {login} {database}");
+    }
 
     /// <summary>Ends it as a power cut would.</summary>
     public void Stop() => RunAsOwner("pg_ctl", "stop", "-w", "-D", Data, "-m", "immediate");

@@ -76,7 +76,7 @@ internal static class Scale
     }
 
     /// <summary>Made one by one, they would all be awake.</summary>
-    private static async Task CopyRoomAsync(StoreAddress store, int copies)
+    public static async Task CopyRoomAsync(StoreAddress store, int copies)
     {
         using var whole = await WholeStore.OpenAsync(store, writes: true).ConfigureAwait(false);
         foreach (var (table, id, rest) in new[] { ("ac_journal", "persistence_id", "sequence_number, deleted, created, identifier, manifest, message"), ("ac_member", "room", "user_name, since, role, read_to") })

@@ -66,14 +66,14 @@ internal partial class ChatRoomActor : UntypedPersistentActor
         _called = RoomKey.Describe(room, asBeginning: true);
         (_room, _journal, _retention, _time, _committed, _since) = (room, journal, retention, time, Committed, journal.Losses);
         (PersistenceId, JournalPluginId, SnapshotPluginId) = (RoomJournal.IdOf(room), JournalSetup.Journal, JournalSetup.Snapshots);
-        if (journal.Unreadable.TryRemove(room, out var why)) _leaving = new RoomFailure(HostFailure.Faulted, why);
+        if (!journal.Unreadable.TryRemove(room, out var why)) return;
+        // It only says so. Even an actor that recovers nothing asks the journal for its id, which would fail again.
+        _leaving = new RoomFailure(HostFailure.Faulted, why);
+        PersistenceId = RoomJournal.IdOf("\u0001unreadable");
     }
 
     /// <inheritdoc />
     public override string PersistenceId { get; }
-
-    /// <summary>A room that is known to be unreadable only says so.</summary>
-    public override Recovery Recovery => _leaving is null ? base.Recovery : Recovery.None;
 
     private bool IsWriting => _memory.Head > LastSequenceNr;
 

@@ -117,6 +117,34 @@ public sealed class ImportTests
         static string Refusal(params string[] settings) => Assert.Throws<ClusterStartException>(() => Options(settings)).Message;
     }
 
+    [Theory]
+    [InlineData("genève", "gen_ve")]
+    [InlineData("東京", "node-")]
+    public void A_node_of_Lobster_is_found_and_shown_under_its_own_name(string name, string plain)
+    {
+        var imported = Changed(Balance, "<Arg>WN1</Arg>", $"<Arg>{name}</Arg>");
+        var host = ImportedHost.Find(imported.Hosts, name.Normalize(NormalizationForm.FormD));
+        Assert.StartsWith(plain, host?.Name, StringComparison.Ordinal);
+        Assert.Equal(name, imported.Settings[$"Cluster:Descriptions:{host!.Name}"]);
+    }
+
+    [Fact]
+    public void One_description_for_several_hosts_labels_none() =>
+        Assert.DoesNotContain(Changed(Cam, "東京 1号機;大阪 予備 表", "our two servers").Settings.Keys, key => key.Contains("Descriptions", StringComparison.Ordinal));
+
+    [Theory]
+    [InlineData("cam.clusterHost=a;b", "The key is called cam.clusterHosts")]
+    [InlineData("cam.clusterHosts=a:8080\ncam.serverDatePath=\\\\disk\\data", "a path of Windows")]
+    public async Task The_tool_fails_on_what_a_node_would_miss_or_refuse(string text, string told)
+    {
+        var folder = Directory.CreateTempSubdirectory("actorcluster-import-");
+        await File.WriteAllTextAsync(Path.Combine(folder.FullName, Cam), text);
+        var (code, said) = await ToolTests.RunAsync("import", Path.Combine(folder.FullName, Cam));
+        folder.Delete(recursive: true);
+        Assert.NotEqual(0, code);
+        Assert.Contains(told, said, StringComparison.Ordinal);
+    }
+
     private static ClusterOptions Options(params string[] settings)
     {
         string[] all = [$"Import:CamIni={PathOf(Cam)}", "Secret=only for tests", .. settings];

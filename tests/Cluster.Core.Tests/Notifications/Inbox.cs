@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Collections.Concurrent;
 using System.Net;
+using System.Security.Cryptography.X509Certificates;
 using MimeKit;
 using SmtpServer;
 using SmtpServer.ComponentModel;
@@ -39,12 +40,14 @@ internal sealed class Inbox : IDisposable
 
     public ConcurrentQueue<(string Id, string Time, string Signature, string Body)> Posts { get; } = [];
 
-    public void OpenMail()
+    /// <param name="certificate">With one, the server offers STARTTLS.</param>
+    public void OpenMail(X509Certificate2? certificate = null)
     {
         var services = new ServiceProvider();
         services.Add(new Store(Mails));
         services.Add(new Filter());
-        var options = new SmtpServerOptionsBuilder().ServerName("localhost").Endpoint(at => at.Endpoint(new IPEndPoint(IPAddress.Loopback, _mailPort))).Build();
+        var options = new SmtpServerOptionsBuilder().ServerName("localhost")
+            .Endpoint(at => (certificate is null ? at : at.Certificate(certificate)).Endpoint(new IPEndPoint(IPAddress.Loopback, _mailPort))).Build();
         _ = new SmtpServer.SmtpServer(options, services).StartAsync(_stop.Token);
     }
 

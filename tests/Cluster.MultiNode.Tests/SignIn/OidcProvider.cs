@@ -16,6 +16,7 @@ internal sealed class OidcProvider : IAsyncDisposable
     public const string ClientId = "chat";
     private readonly RSA _key = RSA.Create(2048);
     private readonly WebApplication _app;
+    private string[] _scopes = [];
     private string _nonce = "";
     private string _challenge = "";
 
@@ -26,7 +27,8 @@ internal sealed class OidcProvider : IAsyncDisposable
         builder.Logging.ClearProviders();
         _app = builder.Build();
         _app.MapGet("/.well-known/openid-configuration", context => context.Response.WriteAsync($$"""
-            {"issuer":"{{Url}}","authorization_endpoint":"{{Url}}/authorize","token_endpoint":"{{Url}}/token","jwks_uri":"{{Url}}/keys","response_types_supported":["code"],"subject_types_supported":["public"],"id_token_signing_alg_values_supported":["RS256"]}
+            {"issuer":"{{Url}}","scopes_supported":["openid","profile","groups"],{{(RefusesPushes ? $"\"pushed_authorization_request_endpoint\":\"{Url}/push\"," : "")}}
+            "authorization_endpoint":"{{Url}}/authorize","token_endpoint":"{{Url}}/token","jwks_uri":"{{Url}}/keys","response_types_supported":["code"],"subject_types_supported":["public"],"id_token_signing_alg_values_supported":["RS256"]}
             """));
         _app.MapGet("/keys", context =>
         {
@@ -36,16 +38,21 @@ internal sealed class OidcProvider : IAsyncDisposable
         _app.MapGet("/authorize", context =>
         {
             var query = context.Request.Query;
+            _scopes = query["scope"].ToString().Split(' ');
             (_nonce, _challenge) = (query["nonce"].ToString(), query["code_challenge"].ToString());
             context.Response.Redirect($"{query["redirect_uri"]}?code=once&state={Uri.EscapeDataString(query["state"].ToString())}");
             return Task.CompletedTask;
         });
+        _app.MapPost("/push", () => Results.BadRequest(new { error = "invalid_client" }));
         _app.MapPost("/token", AnswerTokenAsync);
     }
 
     public string Url => _app.Urls.Single();
 
-    /// <summary>Who signs in next.</summary>
+    /// <summary>It takes pushed authorization requests, and refuses each.</summary>
+    public bool RefusesPushes { get; set; }
+
+    /// <summary>Who signs in next. Groups are given to the scope <c>groups</c> only.</summary>
     public Claim[] Claims { get; set; } = [];
 
     public static async Task<OidcProvider> StartAsync()
@@ -74,7 +81,7 @@ internal sealed class OidcProvider : IAsyncDisposable
             Issuer = Url,
             Audience = ClientId,
             Expires = DateTime.UtcNow.AddMinutes(5),
-            Subject = new ClaimsIdentity([new Claim("nonce", _nonce), .. Claims]),
+            Subject = new ClaimsIdentity([new Claim("nonce", _nonce), .. Claims.Where(claim => claim.Type != "groups" || _scopes.Contains("groups"))]),
             SigningCredentials = new SigningCredentials(new RsaSecurityKey(_key) { KeyId = "1" }, SecurityAlgorithms.RsaSha256),
         });
         context.Response.ContentType = "application/json";

@@ -36,10 +36,13 @@ public sealed class OidcSignInTests : IAsyncLifetime
         Assert.Equal("ann user", await browser.MeAsync(_server));
     }
 
-    [Fact]
-    public async Task A_provider_that_does_not_answer_leads_back_to_the_page()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_provider_that_does_not_answer_or_refuses_leads_back_to_the_page(bool refuses)
     {
-        await _provider.DisposeAsync();
+        if (refuses) _provider.RefusesPushes = true;
+        else await _provider.DisposeAsync();
         using var browser = new Browser();
         using var answer = await browser.SendAsync(HttpMethod.Get, new Uri(_server.Url, "/account/oidc"));
         Assert.Equal("/sign-in.html?problem=provider", answer.Headers.Location?.OriginalString);

@@ -53,6 +53,9 @@ internal sealed class SignInServer : IAsyncDisposable
         return new SignInServer(app);
     }
 
+    public T Get<T>()
+        where T : notnull => _app.Services.GetRequiredService<T>();
+
     public async ValueTask DisposeAsync()
     {
         await _app.StopAsync();

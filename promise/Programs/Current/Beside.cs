@@ -1,0 +1,51 @@
+using ActorCluster.Tests.Shared;
+
+namespace Promise.Current;
+
+/// <summary>A released server and this build in one cluster, as during a rolling update and its way back.</summary>
+internal sealed class Beside(Build build, Build released, string folder)
+{
+    public IEnumerable<Check> Checks() =>
+    [
+        new("On SQLite the released node works beside a new one, and starts again on the migrated file", () => RunAsync("sqlite", $"sqlite:{folder}/cluster.db")),
+        new("On PostgreSQL too", async () =>
+        {
+            using var server = new PostgresServer();
+            await RunAsync("postgres", $"postgres:{server.ConnectionString}");
+        }),
+    ];
+
+    private static async Task SayAsync(Uri node, long expected)
+    {
+        using var ann = await RawUser.ConnectAsync(node, "ann");
+        for (var room = 0; room < 20; room++)
+        {
+            await ann.DoAsync($"'cmd':'join','room':'room{room}'");
+            Expect.Equal(expected, (long)(await ann.DoAsync($"'cmd':'say','room':'room{room}','text':'hello'"))["seq"]!);
+        }
+    }
+
+    private static async Task<string?> UserAsync(Uri node, string cookie) => (string?)(await Web.JsonAsync(node, "GET /account/me", cookie: cookie))["user"];
+
+    private async Task RunAsync(string kind, string store)
+    {
+        var data = Path.Combine(folder, kind);
+        await using var old = await released.StartAsync("old", data, store);
+        var cookie = await Web.CookieAsync(old.Address, "register", "nora");
+        await SayAsync(old.Address, 2);
+
+        await using var current = await build.StartAsync("new", data, store);
+        await SayAsync(current.Address, 3);
+        await EveryFeature.UseAsync(old.Address);
+        Recorded.ExpectIn(await EveryFeature.ReadAsync(current.Address), await EveryFeature.ReadAsync(old.Address));
+        Expect.Equal("nora", await UserAsync(current.Address, cookie));
+        Expect.Equal("nora", await UserAsync(old.Address, await Web.CookieAsync(current.Address, "sign-in", "nora")));
+
+        await old.StopAsync();
+        await using var again = await released.StartAsync("old", data, store);
+        await Web.JsonAsync(current.Address, "POST /account/sign-out", "{}", cookie);
+        Expect.Equal(null, await UserAsync(current.Address, cookie));
+        await current.StopAsync();
+        await SayAsync(again.Address, 4);
+    }
+}

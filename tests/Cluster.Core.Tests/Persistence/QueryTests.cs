@@ -1,0 +1,62 @@
+using ActorCluster.Persistence;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Shared;
+using Akka.Persistence.Journal;
+using Akka.Persistence.Query;
+using Akka.Streams;
+using Akka.Streams.Dsl;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Persistence;
+
+public sealed class QueryTests(ITestOutputHelper output)
+{
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Queries_need_no_settings_and_return_the_applications_events_alone(bool onPostgres)
+    {
+        using var server = onPostgres ? new PostgresServer() : null;
+        await using var net = new TestNet(output);
+        var ann = net.Start("ann", server?.ConnectionString);
+        await ann.ServesWithAsync();
+        await net.JoinRoomsAsync(ann);
+        var scribe = ann.System.ActorOf(Scribe.Of("order"));
+        await Scribe.DoAsync(scribe, order => order.Write(new Tagged("paid", ["red", "green"])));
+        await net.SayInRoomsAsync(ann);
+        await Scribe.DoAsync(scribe, order => order.Write(new Tagged("sent", ["green", "blue"])));
+
+        var journal = JournalOf(ann);
+        Assert.Equal(["order"], await ReadAsync(ann, journal.CurrentPersistenceIds()));
+        Assert.Equal(["paid", "sent"], await ReadAsync(ann, journal.CurrentEventsByTag("green", Offset.NoOffset()).Select(found => found.Event)));
+        Assert.Equal(["sent"], await ReadAsync(ann, journal.EventsByTag("blue", Offset.NoOffset()).Take(1).Select(found => found.Event)));
+        Assert.Equal(["paid", "sent"], await ReadAsync(ann, journal.CurrentAllEvents(Offset.NoOffset()).Select(found => found.Event)));
+        Assert.Empty(await ReadAsync(ann, journal.CurrentEventsByPersistenceId("room/room0", 0, long.MaxValue)));
+    }
+
+    [Fact]
+    public async Task Tags_that_54aa57a_pointed_at_other_rows_are_repaired()
+    {
+        await using var net = new TestNet(output);
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        await net.JoinRoomsAsync(ann);
+        await Scribe.DoAsync(ann.System.ActorOf(Scribe.Of("order")), order => order.Write(new Tagged("paid", ["red", "green"])));
+        await ann.StopAsync();
+        var store = new TestStore(ann.Node.Store);
+        store.Execute("""
+            DROP TRIGGER ac_tags_own_event; DELETE FROM ac_migration WHERE feature = 'journal' AND number = 2;
+            UPDATE ac_tags SET ordering_id = (SELECT ordering FROM ac_journal WHERE persistence_id = 'room/room0') WHERE tag = 'green'
+            """);
+
+        await (ann = net.Start("ann")).ServesWithAsync();
+        store.Execute("INSERT INTO ac_tags VALUES(1, 'blue', 'order', 1)"); // As such a node writes during a rolling update.
+
+        foreach (var tag in (string[])["red", "green", "blue"])
+            Assert.Equal(["paid"], await ReadAsync(ann, JournalOf(ann).CurrentEventsByTag(tag, Offset.NoOffset()).Select(found => found.Event)));
+    }
+
+    private static ClusterReadJournal JournalOf(TestNode node) => PersistenceQuery.Get(node.System).ReadJournalFor<ClusterReadJournal>(ClusterReadJournal.Identifier);
+
+    private static async Task<IEnumerable<T>> ReadAsync<T>(TestNode node, Source<T, Akka.NotUsed> query) =>
+        await query.RunWith(Sink.Seq<T>(), node.System.Materializer()).WaitAsync(TestCluster.Patience);
+}
