@@ -79,6 +79,7 @@ public sealed class StoredHistoryTests : IDisposable
         await using var kim = await RawClient.GreetAsync(later.Url, "kim");
         Assert.Equal("Removed", (string?)(await kim.AskAsync(1, "\"cmd\":\"join\",\"room\":\"quiet\""))["code"]);
         Assert.Equal("Ended", (string?)(await kim.AskAsync(2, "\"cmd\":\"join\",\"conference\":\"over\""))["code"]);
+        Assert.Equal(0, (int)Assert.Single((await kim.AskAsync(3, "\"cmd\":\"rooms\""))["rooms"]!.AsArray())!["unread"]!);
     }
 
     public void Dispose() => _folder.Dispose();

@@ -43,7 +43,7 @@ internal sealed class OidcProvider : IAsyncDisposable
             context.Response.Redirect($"{query["redirect_uri"]}?code=once&state={Uri.EscapeDataString(query["state"].ToString())}");
             return Task.CompletedTask;
         });
-        _app.MapPost("/push", () => Results.BadRequest(new { error = "invalid_client" }));
+        _app.MapPost("/push", () => Results.Text("""{"error":"invalid_client"}""", "application/json", statusCode: 400));
         _app.MapPost("/token", AnswerTokenAsync);
     }
 
