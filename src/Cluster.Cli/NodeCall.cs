@@ -65,7 +65,8 @@ internal sealed class NodeCall(ParseResult given)
 
     private string Secret()
     {
-        if ((given.GetValue(SecretFile) ?? Environment.GetEnvironmentVariable("Cluster__SecretFile")) is { Length: > 0 } named) return ForeignFile.Read(named).Text;
+        if ((given.GetValue(SecretFile) ?? Environment.GetEnvironmentVariable("Cluster__SecretFile")) is { Length: > 0 } named)
+            return ForeignFile.Read(named).Text;
         if (Environment.GetEnvironmentVariable("Cluster__Secret") is { Length: > 0 } secret) return secret;
         var usual = Path.Combine(Environment.GetEnvironmentVariable("Cluster__Data") ?? "data", "secret");
         return File.Exists(usual) ? ForeignFile.Read(usual).Text : throw new RefusalException("the cluster's secret is needed for a token: set Cluster__Secret, or give --secret-file FILE.");

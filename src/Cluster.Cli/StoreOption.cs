@@ -58,6 +58,7 @@ internal static class StoreOption
 
     private static string? FromEnvironment(string kind) =>
         Environment.GetEnvironmentVariable($"Cluster__Store__{kind}") is { Length: > 0 } value ? $"{kind}:{value}"
-        : Environment.GetEnvironmentVariable($"Cluster__Store__{kind}File") is { Length: > 0 } file ? $"{kind}:{SecretFiles.Read($"Cluster__Store__{kind}File", file)}"
+        : Environment.GetEnvironmentVariable($"Cluster__Store__{kind}File") is { Length: > 0 } file
+            ? $"{kind}:{SecretFiles.Read($"Cluster__Store__{kind}File", file)}"
         : null;
 }

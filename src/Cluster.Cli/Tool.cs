@@ -25,7 +25,8 @@ internal static class Tool
             // The parser takes a flag that it does not know for an operand, and repeats what follows, which may be a secret.
             var operands = parsed.Tokens.TakeWhile(t => t.Type != TokenType.DoubleDash).Where(t => t.Type == TokenType.Argument).Select(t => t.Value.Split('=')[0]);
             if (operands.FirstOrDefault(word => word.StartsWith("--", StringComparison.Ordinal)) is { } flag) throw new RefusalException($"there is no flag {flag} here. See: actorcluster --help");
-            if (parsed.UnmatchedTokens.Any(word => word.AsSpan().ContainsAny('=', '@'))) throw new RefusalException("there are words too many; put a connection string in quotes.");
+            if (parsed.UnmatchedTokens.Any(word => word.AsSpan().ContainsAny('=', '@')))
+                throw new RefusalException("there are words too many; put a connection string in quotes.");
             if (parsed.Errors is [.., var wrong]) throw new RefusalException($"{wrong.Message} See: actorcluster --help");
             return await parsed.InvokeAsync(new InvocationConfiguration { Output = output, Error = error, EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null }).ConfigureAwait(false);
         }

@@ -150,8 +150,7 @@ internal sealed class ClientSession
             case "ok": Accepted(effects); break;
             case "err": Refused(effects); break;
             case "items": _rooms.Items(_frame.Room, _frame.TakeItems(), effects); break;
-            case "skip": _rooms.Skip(_frame.Room, _frame.After ?? 0, effects); break;
-            case "rewind": _rooms.Rewind(_frame.Room, _frame.After ?? 0, effects); break;
+            case "skip" or "rewind": Moved(effects); break;
             case "left": _rooms.Ended(_frame.Room, _frame.Code, _frame.Message, effects); break;
             case "typing": effects.Add(new ClientEffect.Typing(new RoomTyping(_frame.Room, _frame.User))); break;
             case "rooms": effects.Add(new ClientEffect.RoomsChanged()); break;
@@ -244,6 +243,7 @@ internal sealed class ClientSession
         _commands.Settle(command);
         if (command.OpensRoom) _rooms.Opened(command.Room, _frame.After ?? _frame.Seq);
         else if (command.Kind == CommandKind.Leave) _rooms.Left(command.Room);
+        if (command.OpensRoom) _rooms.Told(command.Room, _frame.After ?? 0, _frame.AtUnixMs);
         if (command.Kind == CommandKind.Fill)
         {
             _rooms.Filled(command, _frame.TakeItems(), _frame.Head, effects);
@@ -253,6 +253,13 @@ internal sealed class ClientSession
         var found = _frame.FoundBy(command.Kind);
         if (found is HistoryPage page) _rooms.Saw(command.Room, page);
         effects.Add(new ClientEffect.Complete(command, new Answer(null, null, _frame.Seq, found)));
+    }
+
+    private void Moved(List<ClientEffect> effects)
+    {
+        if (_frame.Op == "skip") _rooms.Skip(_frame.Room, _frame.After ?? 0, effects);
+        else _rooms.Rewind(_frame.Room, _frame.After ?? 0, effects);
+        _rooms.Told(_frame.Room, _frame.After ?? 0, _frame.AtUnixMs);
     }
 
     private void Refused(List<ClientEffect> effects)

@@ -61,6 +61,12 @@ internal sealed class FollowedRoom(string name, int heldMax)
             if (items[i].Seq == Cursor) _seen = (Cursor, items[i].At.ToUnixTimeMilliseconds());
     }
 
+    /// <summary>The server has told the time of an item that it does not send.</summary>
+    public void Told(long seq, long atUnixMs)
+    {
+        if (seq == Cursor && atUnixMs > 0) _seen = (seq, atUnixMs);
+    }
+
     /// <summary>The user has left; the cursor stays for a join that is on its way already.</summary>
     public void Suspend() => Following = false;
 

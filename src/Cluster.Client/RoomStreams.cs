@@ -70,6 +70,8 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
         effects.Add(new ClientEffect.Rewind(new RoomRewound(name, after)));
     }
 
+    public void Told(string name, long seq, long atUnixMs) => _rooms.GetValueOrDefault(name)?.Told(seq, atUnixMs);
+
     /// <summary>The application has read a page of history.</summary>
     public void Saw(string name, HistoryPage page) => _rooms.GetValueOrDefault(name)?.Saw(page.Items);
 

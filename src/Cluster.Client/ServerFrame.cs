@@ -24,6 +24,9 @@ internal sealed class ServerFrame
     /// <summary>Null where the frame has none: 0 stands before the first item.</summary>
     public long? After { get; private set; }
 
+    /// <summary>The time of the item at <see cref="After"/>; 0 if the server does not say.</summary>
+    public long AtUnixMs { get; private set; }
+
     public long Begins { get; private set; }
     public long Before { get; private set; }
     public int Members { get; private set; }
@@ -101,6 +104,7 @@ internal sealed class ServerFrame
         Op = Code = Message = Reason = Room = User = Client = Node = Url = "";
         Token = null;
         After = null;
+        AtUnixMs = 0;
         (_online, _people, _rooms, _found, _state) = (null, null, null, null, null);
         Id = Seq = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
         AfterMs = SpreadMs = -1;
@@ -120,6 +124,7 @@ internal sealed class ServerFrame
         else if (Is(ref json, "members"u8)) ReadMembers(ref json);
         else if (Is(ref json, "head"u8)) Head = json.GetInt64();
         else if (Is(ref json, "after"u8)) After = json.GetInt64();
+        else if (Is(ref json, "at"u8)) AtUnixMs = json.GetInt64();
         else if (Is(ref json, "begins"u8)) Begins = json.GetInt64();
         else if (Is(ref json, "before"u8)) Before = json.GetInt64();
         else if (Is(ref json, "found"u8)) ReadFound(ref json);

@@ -96,7 +96,8 @@ public static class ClusterEndpoints
                 KeepAliveTimeout = GatewayLimits.SilenceAfterPing,
             }).ConfigureAwait(false);
             Activity.Current = null; // Else all that is said in days would be one trace.
-            await gateway.ServeAsync(socket, Credentials.Of(context), context.Request.Path.Value!.Split('/')[^1], context.Connection.RemoteIpAddress).ConfigureAwait(false);
+            await gateway.ServeAsync(
+                socket, Credentials.Of(context), context.Request.Path.Value!.Split('/')[^1], context.Connection.RemoteIpAddress).ConfigureAwait(false);
         }
         finally
         {

@@ -126,7 +126,9 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             return;
         }
 
-        var session = new GatewaySession(this, _host, _rooms, socket, credentials, user, path.Length > 0 ? $"{Uri.EscapeDataString(path)}/files/" : "files/", _log) { From = from };
+        var session = new GatewaySession(this, _host, _rooms, socket, credentials, user, path.Length > 0
+            ? $"{Uri.EscapeDataString(path)}/files/" : "files/", _log)
+        { From = from };
         _sessions[session] = 0;
         if (_isStopped) await SendAwayAsync(session, "The node stops.").ConfigureAwait(false); // It did not see this one.
         await session.RunAsync().ConfigureAwait(false);
@@ -165,7 +167,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public int Disconnect(string user, string? session)
     {
         var found = _sessions.Keys.Where(open => open.User == user && (session is null || open.Credentials.Session == session)).ToList();
-        found.ForEach(open => open.Dismiss("SignedOut", "This session was ended; sign in again."));
+        found.ForEach(open => open.SignOut());
         return found.Count;
     }
 

@@ -58,10 +58,12 @@ internal sealed partial class GatewaySession
         RoomReply? reply = null;
         byte[] answer;
         long? begins = null;
+        RoomAccess former = default;
         try
         {
             var key = KeyOf(command.Room!)!;
-            if (wish is { } asked && _gateway.Policy is { } policy && await policy.WhyNotAsync(Credentials.Principal, asked, key).ConfigureAwait(false) is { } why)
+            if (wish is { } asked && _gateway.Policy is { } policy
+                && await policy.WhyNotAsync(Credentials.Principal, asked, key).ConfigureAwait(false) is { } why)
             {
                 NoteRefused(command);
                 answer = ServerFrames.Error(command.Id, nameof(RoomRefusal.NotAllowed), why, retry: false);
@@ -72,9 +74,12 @@ internal sealed partial class GatewaySession
             }
             else
             {
+                var before = stay is { IsLeave: true } ? StandingIfResumingAsync(command.Room!) : null;
                 reply = await _host.ExecuteAsync(key, _isAdmin ? what with { IsAdmin = true } : what, new CommandId(_client, command.Id), after).ConfigureAwait(false);
                 if (stay is { IsLeave: false } && reply.Refusal == RoomRefusal.None && command.Fields.Newest >= 0) begins = BeginOf(command, reply);
-                answer = AnswerOf(command, reply, withMembers: stay is { IsLeave: false }, begins);
+                if (before is not null && await before.ConfigureAwait(false) is { } standing) former = RoomAccess.BeforeLeave(key, standing, reply.Seq);
+                var at = begins == reply.Head ? (await TryStandingAsync(command.Room!).ConfigureAwait(false))?.TimeOf(reply.Head) ?? 0 : 0;
+                answer = AnswerOf(command, reply, withMembers: stay is { IsLeave: false }, begins, at);
             }
         }
         catch (Exception cause)
@@ -83,7 +88,7 @@ internal sealed partial class GatewaySession
         }
         Interlocked.Decrement(ref _unanswered);
         if (stay is null) Answer(answer);
-        else Settle(command.Room!, stay, reply, answer, begins);
+        else Settle(command.Room!, stay, reply, answer, begins, former);
     }
 
     /// <summary>Where a stream begins that is to show the newest items alone; null where the room is streamed already, and goes on where it is.</summary>
@@ -96,21 +101,22 @@ internal sealed partial class GatewaySession
         return RoomAccess.Of(command.Room!, reply).Clamp(reply.Head - command.Fields.Newest);
     }
 
-    private static byte[] AnswerOf(ClientFrame.Command command, RoomReply reply, bool withMembers, long? begins) => reply.Refusal == RoomRefusal.None
+    private static byte[] AnswerOf(ClientFrame.Command command, RoomReply reply, bool withMembers, long? begins, long at) => reply.Refusal == RoomRefusal.None
         ? ServerFrames.Ok(command.Id, w =>
         {
             w.WriteNumber("seq", reply.Seq);
             if (begins is { } after) w.WriteNumber("after", after);
+            if (at > 0) w.WriteNumber("at", at);
             if (!withMembers) return;
             w.WriteNumber("members", reply.Members);
             w.WriteNumber("head", reply.Head);
         })
         : ServerFrames.Error(command.Id, reply.Refusal.ToString(), Explain(reply.Refusal, command.Room!), retry: false);
 
-    private void Settle(string room, Stay stay, RoomReply? reply, byte[] answer, long? begins) => _stays.Settle(room, stay, () =>
+    private void Settle(string room, Stay stay, RoomReply? reply, byte[] answer, long? begins, RoomAccess former) => _stays.Settle(room, stay, () =>
     {
         if (reply is not { Refusal: RoomRefusal.None }) NotDone(room, stay, answer);
-        else if (stay.IsLeave) Leave(room, reply.Seq, answer);
+        else if (stay.IsLeave) Leave(room, reply.Seq, former, answer);
         else Join(room, RoomAccess.Of(room, reply), begins ?? Math.Max(reply.Seq, reply.Since), answer);
     });
 

@@ -35,8 +35,10 @@ internal sealed partial class GatewaySession : IPresenceListener
     private async Task SearchAsync(ClientFrame.Command command)
     {
         RoomAccess? access = command.Room is { } asked ? RoomAccess.Of(await _host.StandingAsync(KeyOf(asked)!, User).ConfigureAwait(false)) : null;
-        if (access is { IsMember: false }) AnswerRead(ServerFrames.Error(command.Id, nameof(RoomRefusal.NotInRoom), Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
-        else await AnswerPageAsync(async () => await (access is { } one ? FoundInAsync(command, one) : FoundAsync(command)).ConfigureAwait(false)).ConfigureAwait(false);
+        if (access is { IsMember: false })
+            AnswerRead(ServerFrames.Error(command.Id, nameof(RoomRefusal.NotInRoom), Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
+        else await AnswerPageAsync(async () =>
+            await (access is { } one ? FoundInAsync(command, one) : FoundAsync(command)).ConfigureAwait(false)).ConfigureAwait(false);
     }
 
     private async Task<byte[]> FoundAsync(ClientFrame.Command command) =>
@@ -74,7 +76,8 @@ internal sealed partial class GatewaySession : IPresenceListener
     {
         var key = KeyOf(command.Room!)!;
         var standing = await _host.StandingAsync(key, User).ConfigureAwait(false);
-        if (!RoomAccess.Of(standing).IsMember) AnswerRead(ServerFrames.Error(command.Id, nameof(RoomRefusal.NotInRoom), Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
+        if (!RoomAccess.Of(standing).IsMember)
+            AnswerRead(ServerFrames.Error(command.Id, nameof(RoomRefusal.NotInRoom), Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
         else if (await _host.MembersAsync(key, command.Fields.Behind, (int)command.Limit).ConfigureAwait(false) is not { } members) AnswerRead(StoreAway(command));
         else
         {

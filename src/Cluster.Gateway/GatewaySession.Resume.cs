@@ -53,6 +53,30 @@ internal sealed partial class GatewaySession
         }
     }
 
+    /// <summary>Asks the room now, ahead of a leave, after which it no longer says what the user could read.</summary>
+    private Task<RoomStanding?>? StandingIfResumingAsync(string room)
+    {
+        lock (_lock)
+        {
+            if (!_resuming.ContainsKey(room)) return null;
+        }
+
+        return TryStandingAsync(room);
+    }
+
+    /// <summary>Null if the room does not answer.</summary>
+    private async Task<RoomStanding?> TryStandingAsync(string room)
+    {
+        try
+        {
+            return await _host.StandingAsync(KeyOf(room)!, User).ConfigureAwait(false);
+        }
+        catch (HostException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>False once the client has joined or left the room on this connection. Under the lock.</summary>
     private bool IsResuming(ResumedRoom resumed) => _resuming.TryGetValue(resumed.Room, out var present) && present == resumed;
 
@@ -77,9 +101,14 @@ internal sealed partial class GatewaySession
         var access = RoomAccess.Of(standing);
         var claimed = resumed.After == 0 ? standing.JoinedSeq : resumed.After;
         var shared = await _relays.SharedAsync(KeyOf(resumed.Room)!, claimed, resumed.After == 0 ? 0 : resumed.At, standing).ConfigureAwait(false);
-        List<byte[]> first = shared < claimed ? [ServerFrames.Rewind(resumed.Room, shared)] : [];
+        List<byte[]> first = shared < claimed ? [ServerFrames.Rewind(resumed.Room, shared, standing.TimeOf(shared))] : [];
         var after = access.Clamp(shared);
-        if (resumed.Newest >= 0 && standing.Head - resumed.Newest > after) first.Add(ServerFrames.Skip(resumed.Room, after = standing.Head - resumed.Newest));
+        if (resumed.Newest >= 0 && standing.Head - resumed.Newest > after)
+        {
+            after = standing.Head - resumed.Newest;
+            first.Add(ServerFrames.Skip(resumed.Room, after, standing.TimeOf(after)));
+        }
+
         Follow(resumed.Room, after, access, resumed, first);
         return true;
     }

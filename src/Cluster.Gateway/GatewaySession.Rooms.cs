@@ -30,7 +30,8 @@ internal sealed partial class GatewaySession
             if (_rooms.TryGetValue(room, out cursor))
             {
                 // The membership that is streamed has ended, by others or on another connection, and the stream has yet to get there.
-                if (cursor.Turns.Count == 0 && access.Since > cursor.Access.Since) cursor.Turns.Enqueue(new RoomCursor.Turn(false, access.Since - 1, null, Now));
+                if (cursor.Turns.Count == 0 && access.Since > cursor.Access.Since)
+                    cursor.Turns.Enqueue(new RoomCursor.Turn(false, access.Since - 1, null, Now));
                 // After a leave whose end is still being streamed: answered when that is, and the stream begins again.
                 if (cursor.Turns.Count > 0) cursor.Turns.Enqueue(new RoomCursor.Turn(true, access.Since, ok, Now, access));
             }
@@ -47,7 +48,7 @@ internal sealed partial class GatewaySession
         else if (cursor is null) Follow(room, after, access);
     }
 
-    private void Leave(string room, long seq, byte[] ok)
+    private void Leave(string room, long seq, RoomAccess former, byte[] ok)
     {
         // Sent again after a reconnect: what came before the leave was still the user's to see, and the room of the hello says from where on.
         long? resumedFrom = null;
@@ -57,7 +58,7 @@ internal sealed partial class GatewaySession
         }
         if (resumedFrom is { } from)
         {
-            if (RoomAccess.OfFormerMember(room, seq) is not { IsMember: true } former)
+            if (!former.IsMember)
             {
                 Answer(ServerFrames.Cut(ok));
                 return;
@@ -93,7 +94,8 @@ internal sealed partial class GatewaySession
     /// <param name="room">Name of the room.</param>
     /// <param name="after">What the client has.</param>
     /// <param name="access">What the user may read.</param>
-    /// <param name="resumed">Only if this room of the hello is still to be resumed. 1. The room answers that the user is a member. 2. The client's leave and join are
+    /// <param name="resumed">Only if this room of the hello is still to be resumed. 1. The room answers that the user is a member. 2. The
+    /// client's leave and join are
     /// executed. 3. Following from where the hello stood, now, would show that leave as the end, and nothing after the join.</param>
     /// <param name="first">Frames that tell the client where the stream begins.</param>
     private void Follow(string room, long after, RoomAccess access, ResumedRoom? resumed = null, List<byte[]>? first = null)

@@ -98,7 +98,8 @@ internal sealed partial class GatewaySession
     private RoomRelay? RelayOfMember(RoomCursor? cursor)
     {
         lock (_lock)
-            return cursor is { HasEnded: false, HasLeft: false, Relay: { } relay } && relay.HasNoneFrom(cursor.After, item => IsOwnLeave(cursor, item)) ? relay : null;
+            return cursor is { HasEnded: false, HasLeft: false, Relay: { } relay }
+                && relay.HasNoneFrom(cursor.After, item => IsOwnLeave(cursor, item)) ? relay : null;
     }
 
     private async Task AgainLaterAsync(RoomCursor cursor)

@@ -30,7 +30,8 @@ internal sealed partial class GatewaySession
     private int _spreadMs;
     private readonly string _filesAt;
 
-    public GatewaySession(ClusterGateway gateway, IChatHost host, RoomRelayDriver relays, WebSocket socket, Credentials credentials, string user, string filesAt, ILogger log)
+    public GatewaySession(ClusterGateway gateway, IChatHost host, RoomRelayDriver relays,
+        WebSocket socket, Credentials credentials, string user, string filesAt, ILogger log)
     {
         (_gateway, _host, _relays, _socket, Credentials, User, _filesAt, _log) = (gateway, host, relays, socket, credentials, user, filesAt, log);
         _isAdmin = credentials.Principal.IsInRole("admin");
@@ -85,6 +86,16 @@ internal sealed partial class GatewaySession
     /// <summary>Closes the connection of a user who may no longer use it: nothing more is sent or carried out.</summary>
     public void Dismiss(string code, string message) => _ = GoAwayAsync(ServerFrames.Bye(code, message), Farewell, atOnce: true);
 
+    /// <summary>Dismisses the connection, and takes its user out of the conferences that it follows: their media would go on without it.</summary>
+    public void SignOut()
+    {
+        List<string> conferences;
+        lock (_lock) conferences = [.. _rooms.Keys.Where(ConferenceKey.Is)];
+        Dismiss("SignedOut", "This session was ended; sign in again.");
+        // Should one fail, the conference drops the user when they have been without a connection for long enough.
+        foreach (var room in conferences) _ = _host.ExecuteAsync(KeyOf(room)!, new RoomCommand.Leave(User), new CommandId(NewClient(), 1), IChatHost.Unordered);
+    }
+
     /// <summary>To be called about four times a second: what waits for time alone.</summary>
     public void Tick(TimeSpan now)
     {
@@ -95,7 +106,8 @@ internal sealed partial class GatewaySession
             Answer(ServerFrames.Token(_gateway.Tokens.Issue(User, _client, _gateway.UtcNow)));
         }
         if (_isClosing) return;
-        if (Credentials.ExpiresAt is { } expiry && expiry <= _gateway.UtcNow) Dismiss("Expired", "The sign-in has expired; connect again with new credentials.");
+        if (Credentials.ExpiresAt is { } expiry && expiry <= _gateway.UtcNow)
+            Dismiss("Expired", "The sign-in has expired; connect again with new credentials.");
         if (_tokenAt != default && _gateway.SpreadMs is var spread && Math.Abs(spread - _spreadMs) > Math.Max(SpreadStepMs, _spreadMs / 2)) Answer(ServerFrames.Spread(_spreadMs = spread));
         if (!IsTooSlow(now)) return;
         _log.TooSlow(User);

@@ -55,10 +55,10 @@ internal static class ServerFrames
     });
 
     /// <summary>What lies before is left out.</summary>
-    public static byte[] Skip(string room, long after) => Moved("skip", room, after);
+    public static byte[] Skip(string room, long after, long at = 0) => Moved("skip", room, after, at);
 
     /// <summary>What the client has after this item is not the room's history.</summary>
-    public static byte[] Rewind(string room, long after) => Moved("rewind", room, after);
+    public static byte[] Rewind(string room, long after, long at) => Moved("rewind", room, after, at);
 
     public static byte[] Typing(string room, string user) => Write(w =>
     {
@@ -177,11 +177,12 @@ internal static class ServerFrames
         w.WriteNumber("at", at);
     });
 
-    private static byte[] Moved(string op, string room, long after) => Write(w =>
+    private static byte[] Moved(string op, string room, long after, long at) => Write(w =>
     {
         w.WriteString("op", op);
         WriteAddress(w, room);
         w.WriteNumber("after", after);
+        if (at > 0) w.WriteNumber("at", at);
     });
 
     private static void WriteHosts(Utf8JsonWriter w, IEnumerable<ChatNode> hosts)

@@ -16,7 +16,8 @@ internal static class Eventually
         using var again = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
         while (!await holds())
         {
-            if (Stopwatch.GetElapsedTime(since) > (within ?? Limit)) Assert.Fail($"Expected within {(within ?? Limit).TotalSeconds} s: {what}. Found: {found()}");
+            if (Stopwatch.GetElapsedTime(since) > (within ?? Limit))
+                Assert.Fail($"Expected within {(within ?? Limit).TotalSeconds} s: {what}. Found: {found()}");
             await again.WaitForNextTickAsync();
         }
     }

@@ -11,7 +11,8 @@ public sealed class HostedServiceTests
     public async Task A_service_that_is_added_after_AddAkka_finds_its_actor_when_it_starts()
     {
         using var folder = new TempFolder();
-        await using var node = await RealNode.StartAsync(folder, after: services => services.AddSingleton<Reader>().AddHostedService(all => all.GetRequiredService<Reader>()));
+        await using var node = await RealNode.StartAsync(folder, after: services =>
+            services.AddSingleton<Reader>().AddHostedService(all => all.GetRequiredService<Reader>()));
         Assert.Equal(node.Get<ActorSystem>().DeadLetters, node.Get<Reader>().Found);
     }
 

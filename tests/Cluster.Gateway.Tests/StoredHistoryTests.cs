@@ -44,6 +44,31 @@ public sealed class StoredHistoryTests : IDisposable
     }
 
     [Fact]
+    public async Task A_client_that_has_joined_for_new_items_only_gets_those_that_take_lost_numbers()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var node = await RealNode.StartAsync(_folder);
+        var url = node.Url;
+        await using var reader = await ChatUser.ConnectAsync("kim", url);
+        await using (node)
+        {
+            await using (var before = await ChatUser.ConnectAsync("kim", url)) await before.Client.JoinAsync("yard", cancel);
+            await reader.Client.SayAsync("yard", "kept", cancel);
+            await reader.Client.SayAsync("yard", "lost", cancel);
+            await reader.Client.JoinNewestAsync("yard", 0, cancel);
+        }
+
+        _folder.Execute("DELETE FROM ac_journal WHERE persistence_id = 'room/yard' AND sequence_number = 3");
+        await using (var elsewhere = await RealNode.StartAsync(_folder))
+        await using (var writer = await ChatUser.ConnectAsync("kim", elsewhere.Url))
+            await writer.Client.SayAsync("yard", "new", cancel);
+        await using var back = await RealNode.StartAsync(_folder, url: url);
+
+        await reader.UntilSeenAsync("yard", 3);
+        Assert.Equal("new", Assert.Single(reader.ItemsOf("yard")).Text);
+    }
+
+    [Fact]
     public async Task What_is_older_than_the_retention_is_not_read_and_leaves_the_database_while_members_and_numbers_stay()
     {
         var cancel = TestContext.Current.CancellationToken;
@@ -58,7 +83,8 @@ public sealed class StoredHistoryTests : IDisposable
             file = plan.Id;
             string[] commands =
             [
-                "\"join\",\"room\":\"quiet\"", "\"say\",\"room\":\"quiet\",\"text\":\"old words\"", "\"do\",\"room\":\"quiet\",\"act\":\"ban\",\"whom\":\"kim\"",
+                "\"join\",\"room\":\"quiet\"", "\"say\",\"room\":\"quiet\",\"text\":\"old words\"",
+                    "\"do\",\"room\":\"quiet\",\"act\":\"ban\",\"whom\":\"kim\"",
                 "\"join\",\"direct\":\"kim\"", "\"say\",\"direct\":\"kim\",\"text\":\"old words\"",
                 "\"join\",\"conference\":\"over\"", "\"say\",\"conference\":\"over\",\"text\":\"old words\"", "\"do\",\"conference\":\"over\",\"act\":\"end\"",
             ];

@@ -48,13 +48,15 @@ public sealed class FullDiskTests(ITestOutputHelper output)
             async () => $"{await node.DescribeAsync()} Posted: {string.Join(' ', _posted)}");
 
         disk.Free();
-        var back = await Await.UntilAsync("service is back", TimeSpan.FromSeconds(5), async () => await SayAsync(user) && await node.IsReadyAsync(), node.DescribeAsync);
+        var back = await Await.UntilAsync("service is back", TimeSpan.FromSeconds(5), async () =>
+            await SayAsync(user) && await node.IsReadyAsync(), node.DescribeAsync);
         output.WriteLine($"reported after {reported.TotalMilliseconds:0} ms, back after {back.TotalMilliseconds:0} ms");
         Assert.Equal("", await cluster.StopAsync());
     }
 
     private static async Task<bool> SayAsync(RawClient user) =>
-        (await user.CommandAsync("say", "full", Convert.ToHexString(System.Security.Cryptography.RandomNumberGenerator.GetBytes(3_900)), orRefusal: true)).GetProperty("op").GetString() == "ok";
+        (await user.CommandAsync("say", "full", Convert.ToHexString(System.Security.Cryptography.RandomNumberGenerator.GetBytes(3_900)), orRefusal: true))
+            .GetProperty("op").GetString() == "ok";
 
     private async Task<WebApplication> ListenAsync()
     {

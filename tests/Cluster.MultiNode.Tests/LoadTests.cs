@@ -20,7 +20,8 @@ public sealed class LoadTests(ITestOutputHelper output)
         using var http = new HttpClient();
 
         var burst = Stopwatch.StartNew();
-        await Task.WhenAll(Enumerable.Range(0, 200).Select(_ => http.GetStringAsync(new Uri(cluster[0].Clients, "/block"), TestContext.Current.CancellationToken)));
+        await Task.WhenAll(
+            Enumerable.Range(0, 200).Select(_ => http.GetStringAsync(new Uri(cluster[0].Clients, "/block"), TestContext.Current.CancellationToken)));
 
         output.WriteLine($"answered after {burst.ElapsedMilliseconds} ms");
         Assert.Equal(before, await StandingAsync(cluster));
@@ -44,8 +45,10 @@ public sealed class LoadTests(ITestOutputHelper output)
             for (var round = 0; round < 3; round++)
             {
                 var burst = Stopwatch.StartNew();
-                await Task.WhenAll(users.SelectMany(user => Enumerable.Range(0, 5).Select(_ => user.JoinAsync($"{Guid.NewGuid()}", cancel)))).WaitAsync(TimeSpan.FromSeconds(60), cancel);
-                output.WriteLine($"{burst.ElapsedMilliseconds} ms, {server.Execute("SELECT count(*) FROM pg_stat_activity WHERE usename = 'nodes'")} connections");
+                await Task.WhenAll(users.SelectMany(user => Enumerable.Range(0, 5).Select(_ => user.JoinAsync($"{Guid.NewGuid()}", cancel))))
+                    .WaitAsync(TimeSpan.FromSeconds(60), cancel);
+                output.WriteLine(
+                    $"{burst.ElapsedMilliseconds} ms, {server.Execute("SELECT count(*) FROM pg_stat_activity WHERE usename = 'nodes'")} connections");
             }
         }
         finally

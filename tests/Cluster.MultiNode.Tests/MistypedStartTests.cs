@@ -45,7 +45,8 @@ public sealed class MistypedStartTests : IAsyncDisposable
         await _cluster.StartAsync();
 
         Assert.All(
-            ["Cluster_Store_Postgres", "Cluster.Node.Zone", "Cluster__Node__Capacity"], key => Assert.Contains($"{key} is ignored", _cluster[0].Log, StringComparison.Ordinal));
+            ["Cluster_Store_Postgres", "Cluster.Node.Zone", "Cluster__Node__Capacity"], key =>
+                Assert.Contains($"{key} is ignored", _cluster[0].Log, StringComparison.Ordinal));
         Assert.DoesNotContain("S3cr3tPw", _cluster[0].Log, StringComparison.Ordinal);
         Assert.Equal([data], Directory.GetDirectories(_cluster.Folder.Path));
     }

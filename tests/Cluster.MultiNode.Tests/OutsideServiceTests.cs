@@ -49,7 +49,8 @@ public sealed class OutsideServiceTests
         Assert.Equal(64, await bad.ExitAsync(Limit));
         Assert.Contains("Set PgBouncer's pool_mode to session", bad.Log, StringComparison.Ordinal);
 
-        SampleNode Through(string name, string database) => cluster.Add(name, "--Cluster:Store:Sqlite", null, "--Cluster:Store:Postgres", $"{server.ConnectionString};Port={port};Database={database}");
+        SampleNode Through(string name, string database) =>
+            cluster.Add(name, "--Cluster:Store:Sqlite", null, "--Cluster:Store:Postgres", $"{server.ConnectionString};Port={port};Database={database}");
     }
 
     [Fact]
@@ -60,7 +61,8 @@ public sealed class OutsideServiceTests
         string[] settings =
         [
             "-n", "--listening-ip=127.0.0.1", "--relay-ip=127.0.0.1", $"--listening-port={port}", "--no-tls", "--no-dtls", "--no-cli", "--allow-loopback-peers",
-            "--use-auth-secret", "--static-auth-secret=north", "--realm=test", "--log-file=stdout", $"--pidfile={folder.At("pid")}", $"--db={folder.At("turndb")}",
+            "--use-auth-secret", "--static-auth-secret=north", "--realm=test", "--log-file=stdout",
+                $"--pidfile={folder.At("pid")}", $"--db={folder.At("turndb")}",
         ];
         await using var coturn = NodeProcess.Start("turnserver", settings, folder.At("coturn.log"));
         await Await.UntilAsync("coturn listens", Limit, () => ListensAsync(port), () => File.ReadAllTextAsync(folder.At("coturn.log")));
@@ -69,7 +71,8 @@ public sealed class OutsideServiceTests
         {
             var (user, password) = TurnCredentials.For(name, "north", DateTimeOffset.UtcNow.AddHours(1));
             var log = folder.At($"client{i}.log");
-            await using var client = NodeProcess.Start("turnutils_uclient", ["-y", "-c", "-n", "1", "-p", $"{port}", "-u", user, "-w", password, "127.0.0.1"], log);
+            await using var client = NodeProcess.Start(
+                "turnutils_uclient", ["-y", "-c", "-n", "1", "-p", $"{port}", "-u", user, "-w", password, "127.0.0.1"], log);
             Assert.True(await client.WaitAsync(Limit) == 0, $"{name}: {await File.ReadAllTextAsync(log)}");
         }));
     }

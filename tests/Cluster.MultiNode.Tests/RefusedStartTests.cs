@@ -89,7 +89,8 @@ public sealed class RefusedStartTests
         await RefusesAsync(cluster.Add("node1", "--Cluster:Store:Postgres", $"{server.ConnectionString};Password=forgotten"), "Correct Username and Password in Cluster:Store:Postgres.");
         await RefusesAsync(cluster.Add("node1", "--Cluster:Store:Postgres", $"{server.ConnectionString};Username=guest;Password=guest-of-tests"), "Let the user of Cluster:Store:Postgres make and write tables there");
         await RefusesAsync(cluster.Add("node1", "--Cluster:Store:Postgres", $"{server.ConnectionString};Database=nowhere"), "\"nowhere\" does not exist");
-        await RefusesAsync(cluster.Add("node1", "--Cluster:Store:Postgres", "Database=chat"), "Cluster:Store:Postgres: the connection string cannot be read: it names no Host. Give Host=");
+        await RefusesAsync(cluster.Add("node1", "--Cluster:Store:Postgres", "Database=chat"),
+            "Cluster:Store:Postgres: the connection string cannot be read: it names no Host. Give Host=");
     }
 
     /// <summary>Newcomers that a living cluster refuses, and that leave no trace in it.</summary>

@@ -18,7 +18,8 @@ internal static class Expiries
         await using (var first = await BenchNode.StartAsync("bench", folder.Path, server?.ConnectionString).ConfigureAwait(false))
         {
             await first.Rooms.JoinAsync("room0", "ann").ConfigureAwait(false);
-            for (var i = 0; i < Messages; i++) await first.Rooms.SayAsync("room0", "ann", "A line of the length that most of them have in a chat.").ConfigureAwait(false);
+            for (var i = 0; i < Messages; i++)
+                await first.Rooms.SayAsync("room0", "ann", "A line of the length that most of them have in a chat.").ConfigureAwait(false);
             store = first.Store;
         }
 
@@ -48,7 +49,9 @@ internal static class Expiries
             P50Us = Latencies.Percentile([said], 0.5),
             P99Us = Latencies.Percentile([said], 0.99),
             More = new Dictionary<string, double> { ["slowest_us"] = Latencies.Percentile([said], 1) },
-            Config = new Dictionary<string, JsonNode?> { ["rooms"] = options.Rooms, ["messages"] = options.Rooms * Messages, ["store"] = server is null ? "sqlite" : "postgres" },
+            Config = new Dictionary<string,
+                JsonNode?>
+            { ["rooms"] = options.Rooms, ["messages"] = options.Rooms * Messages, ["store"] = server is null ? "sqlite" : "postgres" },
         };
     }
 }

@@ -7,7 +7,8 @@ internal sealed class Beside(Build build, Build released, string folder)
 {
     public IEnumerable<Check> Checks() =>
     [
-        new("On SQLite the released node works beside a new one, and starts again on the migrated file", () => RunAsync("sqlite", $"sqlite:{folder}/cluster.db")),
+        new("On SQLite the released node works beside a new one, and starts again on the migrated file", () =>
+            RunAsync("sqlite", $"sqlite:{folder}/cluster.db")),
         new("On PostgreSQL too", async () =>
         {
             using var server = new PostgresServer();
@@ -31,15 +32,15 @@ internal sealed class Beside(Build build, Build released, string folder)
     {
         var data = Path.Combine(folder, kind);
         await using var old = await released.StartAsync("old", data, store);
-        var cookie = await Web.CookieAsync(old.Address, "register", "nora");
+        var cookie = await Web.CookieAsync(old.Address, "register", "wilma");
         await SayAsync(old.Address, 2);
 
         await using var current = await build.StartAsync("new", data, store);
         await SayAsync(current.Address, 3);
         await EveryFeature.UseAsync(old.Address);
         Recorded.ExpectIn(await EveryFeature.ReadAsync(current.Address), await EveryFeature.ReadAsync(old.Address));
-        Expect.Equal("nora", await UserAsync(current.Address, cookie));
-        Expect.Equal("nora", await UserAsync(old.Address, await Web.CookieAsync(current.Address, "sign-in", "nora")));
+        Expect.Equal("wilma", await UserAsync(current.Address, cookie));
+        Expect.Equal("wilma", await UserAsync(old.Address, await Web.CookieAsync(current.Address, "sign-in", "wilma")));
 
         await old.StopAsync();
         await using var again = await released.StartAsync("old", data, store);

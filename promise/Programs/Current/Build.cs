@@ -34,7 +34,8 @@ internal sealed record Build(string Root)
     /// <summary>Runs the tool, which must succeed, and returns its output.</summary>
     public async Task<string> ToolAsync(params IEnumerable<string> arguments)
     {
-        using var process = Process.Start(new ProcessStartInfo("dotnet", [Tool, .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        using var process = Process.Start(
+            new ProcessStartInfo("dotnet", [Tool, .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
         var said = string.Concat(await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync()));
         await process.WaitForExitAsync();
         Expect.Equal(0, process.ExitCode, $"actorcluster {arguments.First()}, which says\n{said}\nand whose exit code");

@@ -102,7 +102,8 @@ internal static class EveryFeature
         answers["job"] = await JobAsync(node);
         foreach (var view in (string[])["settings", "audit"])
             answers[view] = await Web.JsonAsync(node, $"GET /cluster/api/{view}?user=operator");
-        answers["settings"] = answers["settings"]!["settings"]!.AsArray().Single(row => $"{row!["key"]}".EndsWith("Attempts", StringComparison.Ordinal))!.DeepClone();
+        answers["settings"] = answers["settings"]!["settings"]!.AsArray().Single(row =>
+            $"{row!["key"]}".EndsWith("Attempts", StringComparison.Ordinal))!.DeepClone();
         answers["audit"] = answers["audit"]!["audit"]!.AsArray()[^1]!.DeepClone();
         return answers;
     }

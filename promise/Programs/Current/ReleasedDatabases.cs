@@ -35,7 +35,8 @@ internal sealed class ReleasedDatabases(Build build, string release, string fold
     private async Task WriteAsync(string kind, string store)
     {
         var data = Path.Combine(folder, kind);
-        await using (var first = await build.StartAsync("node1", data, store, "--Cluster:Schedules:news:Job=announce", "--Cluster:Schedules:news:Cron=0 0 0 1 1 ? 2099"))
+        await using (var first = await build.StartAsync(
+            "node1", data, store, "--Cluster:Schedules:news:Job=announce", "--Cluster:Schedules:news:Cron=0 0 0 1 1 ? 2099"))
         {
             await using var second = await build.StartAsync("node2", data, store);
             await EveryFeature.UseAsync(first.Address);

@@ -8,7 +8,8 @@ namespace ActorCluster.Cli.Verbs;
 /// <summary>What the store says of the cluster.</summary>
 internal static class StatusVerb
 {
-    public static Command Make() => StoreOption.Reading(new Command("status", "Shows members, who is out and why, controllers and leases; exits with 1 if no node is up."), RunAsync);
+    public static Command Make() =>
+        StoreOption.Reading(new Command("status", "Shows members, who is out and why, controllers and leases; exits with 1 if no node is up."), RunAsync);
 
     private static async Task<int> RunAsync(StoreView store, Output output)
     {

@@ -47,9 +47,10 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
             var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
             var present = _shelf.Of(id, await StoreOrigin.PlaceOfAsync(source.Db, store).ConfigureAwait(false)).ToList();
             var folder = new BackupFolder(store, options.Folder);
-            _vanished ??= await folder.VanishedAsync(source.Db, present.Count).ConfigureAwait(false);
+            if (_shelf.IsEmpty) _vanished ??= await folder.VanishedAsync(source.Db).ConfigureAwait(false);
             // One of a clock that was far ahead must not put off all others.
-            var wait = present.Find(b => b.Manifest.MadeAt <= now + LookEvery) is { } last ? options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery : TimeSpan.Zero;
+            var wait = present.Find(b => b.Manifest.MadeAt <= now + LookEvery) is { } last
+                ? options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery : TimeSpan.Zero;
             if (wait <= TimeSpan.Zero)
             {
                 var made = await Backup.MakeAsync(store, _shelf, now, stop).ConfigureAwait(false);

@@ -18,9 +18,9 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
     public static IEnumerable<string> Statements(StoreAddress store) =>
         [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(folder TEXT PRIMARY KEY, made_at BIGINT NOT NULL)"];
 
-    /// <summary>A warning if the folder has none of the backups that were made in it; else null.</summary>
-    public async Task<string?> VanishedAsync(StoreSession db, int present) =>
-        present == 0 && await db.AskAsync($"SELECT made_at FROM {store.Table(Table)} WHERE folder = @folder", ("folder", Key)).ConfigureAwait(false) is long at
+    /// <summary>For a folder without backups: a warning if some were made in it; else null.</summary>
+    public async Task<string?> VanishedAsync(StoreSession db) =>
+        await db.AskAsync($"SELECT made_at FROM {store.Table(Table)} WHERE folder = @folder", ("folder", Key)).ConfigureAwait(false) is long at
             ? $"The backups in Cluster:Backup:Folder have vanished; the last was made at {DateTimeOffset.FromUnixTimeMilliseconds(at):u}. " +
               "If the folder is a share, mount it again, then restart this node."
             : null;

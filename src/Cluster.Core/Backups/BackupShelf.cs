@@ -13,6 +13,9 @@ internal sealed class BackupShelf(string folder)
     public IEnumerable<Backup> Of(string store, string origin) => Folders("").OrderByDescending(f => f.At).Select(f => Read(f.Path)).OfType<Backup>()
         .Where(b => b.Manifest.Store == store && (b.Manifest.Origin == origin || b.Manifest.Origin.Length == 0));
 
+    /// <summary>Whether it holds no backup of any database.</summary>
+    public bool IsEmpty => !Folders("").Any();
+
     /// <summary>A new folder that only its owner reads: it will hold all messages.</summary>
     public string Begin(DateTimeOffset now)
     {
@@ -38,7 +41,8 @@ internal sealed class BackupShelf(string folder)
     /// <summary>Leaves so many of this one's store, itself among them whatever clocks have said.</summary>
     public void Keep(int count, Backup made)
     {
-        foreach (var old in Of(made.Manifest.Store, made.Manifest.Origin).Where(b => b.Manifest.MadeAt != made.Manifest.MadeAt).Skip(count - 1)) Directory.Delete(old.Folder, recursive: true);
+        foreach (var old in Of(made.Manifest.Store, made.Manifest.Origin).Where(b => b.Manifest.MadeAt != made.Manifest.MadeAt).Skip(count - 1))
+            Directory.Delete(old.Folder, recursive: true);
     }
 
     private static Backup? Read(string path)

@@ -14,7 +14,8 @@ namespace ActorCluster.Backups;
 /// <param name="Origin">Where the database was, which tells it from its copies; empty in backups of 54aa57a.</param>
 /// <param name="PostgresVersion">Major version of the server and of <c>pg_dump</c>; 0 for SQLite, and in backups of 54aa57a.</param>
 internal sealed record Manifest(
-    int Format, string Store, string Schema, DateTimeOffset MadeAt, string Sha256, SortedDictionary<string, long> Rows, string Origin = "", int PostgresVersion = 0)
+    int Format, string Store, string Schema, DateTimeOffset MadeAt, string Sha256,
+        SortedDictionary<string, long> Rows, string Origin = "", int PostgresVersion = 0)
 {
     public const int Newest = 1;
     public const string Name = "manifest.json";

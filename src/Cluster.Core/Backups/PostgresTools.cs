@@ -10,7 +10,9 @@ namespace ActorCluster.Backups;
 /// <summary>Runs <c>pg_dump</c> and <c>pg_restore</c>, without a shell.</summary>
 internal static partial class PostgresTools
 {
-    /// <summary>Returns the server's major version. A newer <c>pg_dump</c> writes what neither version of <c>pg_restore</c> can load into that server.</summary>
+    /// <summary>
+    /// Returns the server's major version. A newer <c>pg_dump</c> writes what neither version of <c>pg_restore</c> can load into that server.
+    /// </summary>
     /// <exception cref="BackupException">The program has another major version.</exception>
     public static async Task<int> ExpectVersionOfAsync(WholeStore store, string program, CancellationToken cancel)
     {

@@ -51,9 +51,11 @@ internal static class Restore
         using var target = await WholeStore.OpenAsync(store).ConfigureAwait(false);
         await RefuseTakenAsync(target).ConfigureAwait(false);
         if (((Npgsql.NpgsqlConnection)target.Db.Connection).PostgreSqlVersion.Major is var server && server < backup.Manifest.PostgresVersion)
-            throw new BackupException($"The backup is of PostgreSQL {backup.Manifest.PostgresVersion}, and this server is {server}. Restore it into that version or a newer one.");
-        if (backup.IsPostgres) await PostgresTools.ExpectVersionOfAsync(target, "pg_restore", cancel).ConfigureAwait(false);
-        else await PostgresFitness.ExpectUnicodeAsync(target.Db, store).ConfigureAwait(false);
+            throw new BackupException(
+                $"The backup is of PostgreSQL {backup.Manifest.PostgresVersion}, and this server is {server}. Restore it into that version or a newer one.");
+        // A backup of 54aa57a records no version, and may need the newer programs that it was made with.
+        if (backup.Manifest.PostgresVersion > 0) await PostgresTools.ExpectVersionOfAsync(target, "pg_restore", cancel).ConfigureAwait(false);
+        if (!backup.IsPostgres) await PostgresFitness.ExpectUnicodeAsync(target.Db, store).ConfigureAwait(false);
         await backup.VerifyAsync(cancel).ConfigureAwait(false);
         await target.Db.RunAsync($"SELECT pg_advisory_lock({StorePreparation.TablesLock})").ConfigureAwait(false); // A node that starts meanwhile waits.
         await RefuseTakenAsync(target).ConfigureAwait(false);
@@ -90,7 +92,8 @@ internal static class Restore
         var token = $"{(store.IsPostgres ? "greatest" : "max")}(token + {TokensAheadMin}, {store.NowMs})";
         await target.Db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '', life = 0, wanted = '', token = {token}").ConfigureAwait(false);
         var tables = await target.TablesAsync().ConfigureAwait(false);
-        if (tables.Contains(StoreOrigin.Table)) await target.Db.RunAsync($"DELETE FROM {store.Table(StoreOrigin.Table)}").ConfigureAwait(false); // This copy is intended.
+        // This copy is intended.
+        if (tables.Contains(StoreOrigin.Table)) await target.Db.RunAsync($"DELETE FROM {store.Table(StoreOrigin.Table)}").ConfigureAwait(false);
         if (tables.Contains(LeaseTable.Name))
             await target.Db.RunAsync($"UPDATE {store.Table(LeaseTable.Name)} SET life = 0, until = 0, token = {token}").ConfigureAwait(false);
     }

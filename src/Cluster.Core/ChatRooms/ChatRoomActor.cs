@@ -90,6 +90,9 @@ internal partial class ChatRoomActor : UntypedPersistentActor
                     _memory.Restore(offer.Snapshot as RoomSnapshot ?? throw Unknown(offer.Snapshot), offer.Metadata.SequenceNr);
                     _snapshotSeq = offer.Metadata.SequenceNr;
                     break;
+                case RecoveryCompleted when _leaving is null && _memory.Head != LastSequenceNr:
+                    BeginAnew(); // The retention has moved its events into a snapshot since that was looked for.
+                    break;
                 case RecoveryCompleted:
                     _members = _memory.Members;
                     if (_snapshotSeq > 0) Retire(_snapshotSeq); // Most rooms save their snapshot as their last deed.
@@ -365,7 +368,8 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     private void SaveLast()
     {
         var now = _time.GetUtcNow();
-        var statements = _journal.Snapshots.Replace(PersistenceId, _memory.Head, now.UtcDateTime, ChatRoomWire.Stored(_memory.Save(now.ToUnixTimeMilliseconds())));
+        var statements = _journal.Snapshots.Replace(
+            PersistenceId, _memory.Head, now.UtcDateTime, ChatRoomWire.Stored(_memory.Save(now.ToUnixTimeMilliseconds())));
         _ = JournalStore.Of(Context.System).WriteAsync(new StatementWork(statements, CancellationToken.None));
     }
 

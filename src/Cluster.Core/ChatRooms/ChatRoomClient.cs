@@ -55,7 +55,8 @@ internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable
 
     public async Task ReadUpToAsync(string room, string user, long seq, CancellationToken cancel = default)
     {
-        if (!await RoomCalls.Told(host.ReadUpToAsync(KeyOf(room), ChatNames.User(user), seq), isQuestion: true, cancel).ConfigureAwait(false)) throw StoreAway();
+        if (!await RoomCalls.Told(host.ReadUpToAsync(KeyOf(room), ChatNames.User(user), seq), isQuestion: true, cancel).ConfigureAwait(false))
+            throw StoreAway();
     }
 
     public async Task<IReadOnlyList<RoomEntry>> HistoryAsync(string room, long after = 0, int limit = 100, CancellationToken cancel = default) =>

@@ -263,7 +263,18 @@ internal static class ChatRoomWire
     private static Wire.RoomAnswers.Types.Item ToWire(RoomAnswer answer) => answer switch
     {
         { Reply: { } reply } => ToWire(answer.Number, reply),
-        { Standing: { } standing } => new() { Number = answer.Number, IsStanding = true, Seq = standing.JoinedSeq, Head = standing.Head, Members = standing.Members, ReadsFrom = standing.ReadsFrom == 1 ? 0 : standing.ReadsFrom, Closed = standing.IsClosed, HeadAt = standing.HeadAt, Conference = standing.Conference is { } conference ? ConferenceWire.ToWire(conference) : null },
+        { Standing: { } standing } => new()
+        {
+            Number = answer.Number,
+            IsStanding = true,
+            Seq = standing.JoinedSeq,
+            Head = standing.Head,
+            Members = standing.Members,
+            ReadsFrom = standing.ReadsFrom == 1 ? 0 : standing.ReadsFrom,
+            Closed = standing.IsClosed,
+            HeadAt = standing.HeadAt,
+            Conference = standing.Conference is { } conference ? ConferenceWire.ToWire(conference) : null,
+        },
         _ => new() { Number = answer.Number, Failure = (int)answer.Failure!.Kind + 1, Text = answer.Failure.Text },
     };
 
@@ -277,8 +288,12 @@ internal static class ChatRoomWire
 
     private static RoomAnswer From(Wire.RoomAnswers.Types.Item wire) =>
         wire.Failure > 0 ? new RoomAnswer(wire.Number, null, null, new RoomFailure((HostFailure)(wire.Failure - 1), wire.Text))
-        : wire.IsStanding ? new RoomAnswer(wire.Number, null, new RoomStanding(wire.Seq, wire.Head, wire.Members, wire.Conference is { } conference ? ConferenceWire.From(conference) : null) { ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom, IsClosed = wire.Closed, HeadAt = wire.HeadAt })
-        : new RoomAnswer(wire.Number, new RoomReply((RoomRefusal)wire.Refusal, wire.Seq, wire.Members) { Head = wire.Head == 0 ? wire.Seq : wire.Head, Since = wire.HasSince ? wire.Since : wire.Seq, ReadsFrom = wire.ReadsFrom });
+        : wire.IsStanding ? new RoomAnswer(wire.Number, null, new RoomStanding(wire.Seq, wire.Head, wire.Members, wire.Conference is { } conference
+            ? ConferenceWire.From(conference) : null)
+        { ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom, IsClosed = wire.Closed, HeadAt = wire.HeadAt })
+        : new RoomAnswer(wire.Number, new RoomReply((RoomRefusal)wire.Refusal, wire.Seq,
+            wire.Members)
+        { Head = wire.Head == 0 ? wire.Seq : wire.Head, Since = wire.HasSince ? wire.Since : wire.Seq, ReadsFrom = wire.ReadsFrom });
 
     private static Wire.RoomNews ToWire(RoomNews news)
     {

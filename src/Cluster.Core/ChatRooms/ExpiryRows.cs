@@ -13,7 +13,8 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
 
     /// <summary>By the database's clock.</summary>
     public async Task<long> NowAsync() =>
-        (await reader.ReadAsync(new($"SELECT {store.NowMs}"), row => DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)).UtcTicks).ConfigureAwait(false))[0];
+        (await reader.ReadAsync(new($"SELECT {store.NowMs}"), row =>
+            DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)).UtcTicks).ConfigureAwait(false))[0];
 
     /// <summary>The next persistence ids, each with its oldest event that is not blanked. Steps through the index, so long histories cost nothing.</summary>
     public Task<List<(string Id, long Seq, long Created)>> FirstOfEachAsync(string after) => reader.ReadAsync(
@@ -47,7 +48,8 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
     public async Task<(long Seq, RoomSnapshot Content)?> SnapshotAsync(string id) => await reader.ReadAsync(
         new($"SELECT sequence_number, manifest, snapshot FROM {_snapshots} WHERE persistence_id = @id ORDER BY sequence_number DESC LIMIT 1", ("id", id)),
-        row => (row.GetInt64(0), ChatRoomWire.ReadSnapshot(row.GetString(1), row.GetFieldValue<byte[]>(2)))).ConfigureAwait(false) is [var found] ? found : null;
+        row => (row.GetInt64(0), ChatRoomWire.ReadSnapshot(row.GetString(1), row.GetFieldValue<byte[]>(2)))).ConfigureAwait(false) is [var found]
+            ? found : null;
 
     /// <exception cref="InvalidDataException">A later release wrote one of them.</exception>
     public Task<List<(long Seq, StoredEvent Event)>> EventsAsync(string id, long after, long upTo) => reader.ReadAsync(

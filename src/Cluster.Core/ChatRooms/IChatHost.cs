@@ -122,6 +122,9 @@ internal sealed record RoomStanding(long JoinedSeq, long Head, int Members, Conf
     /// <summary>The time of the newest event, in milliseconds since 1970; 0 where the room does not have it in memory.</summary>
     public long HeadAt { get; init; }
 
+    /// <summary>The time of an event if it is the newest; else 0. A client whose cursor is elsewhere gets items at once, with their times.</summary>
+    public long TimeOf(long seq) => seq == Head ? HeadAt : 0;
+
     /// <summary>Nobody speaks there.</summary>
     public bool IsClosed { get; init; }
 }

@@ -30,7 +30,8 @@ internal static class Rehearsal
             using var over = new CancellationTokenSource(Patience);
             var store = JournalStore.Of(system);
             // In this order: the last snapshot may be under way, and is saved with its event or not at all.
-            (string Table, string Key)[] tables = [(JournalSchema.Journal, "persistence_id"), (JournalSchema.Snapshots, "persistence_id"), (RoomSchema.Members, "room")];
+            (string Table,
+                string Key)[] tables = [(JournalSchema.Journal, "persistence_id"), (JournalSchema.Snapshots, "persistence_id"), (RoomSchema.Members, "room")];
             await store.WriteAsync(new StatementWork(
                 [.. tables.Select(t => new StoreStatement($"DELETE FROM {store.Address.Table(t.Table)} WHERE {t.Key} = @id", ("id", RoomJournal.IdOf(room))))],
                 over.Token)).ConfigureAwait(false);

@@ -20,8 +20,14 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     public static RoomAccess Of(OwnRoom own) =>
         RoomKey.KindOf(own.Room) is var kind && kind == RoomKind.Conference ? default : new(own.Since, FirstOf(kind, own.Since), own.Head);
 
-    /// <summary>After a leave, for what came before it. Only in a public room is that known without the membership that has ended.</summary>
-    public static RoomAccess OfFormerMember(string room, long leftAt) => RoomKey.KindOf(room) == RoomKind.Public ? new(leftAt - 1, 1, leftAt) : default;
+    /// <summary>For what came before a leave. If the membership had ended already, only a room that anybody may join shows it.</summary>
+    /// <param name="room">Its key.</param>
+    /// <param name="asked">What the room said of the user when the leave was sent.</param>
+    /// <param name="leftAt">Sequence of the leave.</param>
+    public static RoomAccess BeforeLeave(string room, RoomStanding asked, long leftAt) =>
+        asked.JoinedSeq > 0 && asked.JoinedSeq < leftAt ? Of(asked)
+        : RoomKey.KindOf(room) == RoomKind.Public && !asked.IsClosed ? new(leftAt - 1, 1, leftAt)
+        : default;
 
     /// <summary>The first event that a member of a chat room may read.</summary>
     public static long FirstOf(RoomKind kind, long since) => kind == RoomKind.Private ? since : 1;

@@ -1,5 +1,6 @@
 using ActorCluster.Conferences;
 using ActorCluster.Persistence;
+using Google.Protobuf;
 
 namespace ActorCluster.ChatRooms;
 
@@ -38,7 +39,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
                 {
                     await ExpireAsync(room.Id, room.Seq, oldest, pass, cancel).ConfigureAwait(false);
                 }
-                catch (Exception cause) when (cause is InvalidDataException || StoreErrors.DamageIn(cause) is not null)
+                catch (Exception cause) when (cause is InvalidDataException or InvalidProtocolBufferException || StoreErrors.DamageIn(cause) is not null)
                 {
                     // Its users are told so. What cannot be read cannot be saved, so it stays, and the other rooms go on.
                 }
@@ -52,7 +53,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
     {
         var room = await _rows.RangeAsync(id, oldest).ConfigureAwait(false);
         if (room.SnapshotSeq < room.LastExpired) await SaveAsync(id, room.LastExpired, cancel).ConfigureAwait(false);
-        if (room.SnapshotSeq < room.LastExpired || (time.GetUtcNow().UtcTicks - room.SnapshotAt) is >= 0 and var saved && saved < settlesWithin.Ticks)
+        if (room.SnapshotSeq < room.LastExpired || Math.Abs(time.GetUtcNow().UtcTicks - room.SnapshotAt) < settlesWithin.Ticks)
         {
             pass.Postpone();
             return;
@@ -62,7 +63,8 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
         {
             done = Math.Min(done + RowsPerCommit, room.LastExpired);
             List<StoreStatement> statements = [_rows.Delete(id, done)];
-            if (done == room.Head && await _rows.EventsAsync(id, done - 1, done).ConfigureAwait(false) is [var newest]) statements.Add(_rows.Blank(id, done, newest.Event));
+            if (done == room.Head && await _rows.EventsAsync(id, done - 1, done).ConfigureAwait(false) is [var newest])
+                statements.Add(_rows.Blank(id, done, newest.Event));
             await journal.WriteAsync(new StatementWork(statements, cancel) { Weight = RowsPerCommit }).ConfigureAwait(false);
         }
 

@@ -143,5 +143,6 @@ internal sealed class RoomJournal : IDisposable
         RowsAsync($"{_some}({string.Join(',', seqs.Select(seq => seq.ToString(CultureInfo.InvariantCulture)))})", ("id", IdOf(room)));
 
     private Task<List<(long Seq, StoredEvent Stored)>> RowsAsync(string sql, params (string Name, object Value)[] values) =>
-        _reader.ReadAsync(new StoreStatement(sql, [.. values, ("oldest", OldestTicks())]), row => (row.GetInt64(0), ChatRoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
+        _reader.ReadAsync(new StoreStatement(sql, [.. values, ("oldest", OldestTicks())]), row =>
+            (row.GetInt64(0), ChatRoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
 }

@@ -74,12 +74,13 @@ internal sealed class RoomMemory(IRoomRules? rules = null)
     public StoredEvent? Act(RoomCommand command, long nowUnixMs) => _room.Decide(command, nowUnixMs).Event is { } happened ? Record(happened, default, 0, nowUnixMs) : null;
 
     /// <summary>What it says of a user.</summary>
-    public RoomStanding Standing(string user, bool withConference = false) => new(_room.JoinedSeq(user), Head, Members, withConference ? _room.StateFor(user) : null)
-    {
-        ReadsFrom = _room.ReadsFrom(user),
-        IsClosed = _room.IsClosed,
-        HeadAt = _headAt,
-    };
+    public RoomStanding Standing(string user, bool withConference = false) =>
+        new(_room.JoinedSeq(user), Head, Members, withConference ? _room.StateFor(user) : null)
+        {
+            ReadsFrom = _room.ReadsFrom(user),
+            IsClosed = _room.IsClosed,
+            HeadAt = _headAt,
+        };
 
     /// <summary>Takes a row of the journal in.</summary>
     /// <exception cref="InvalidDataException">Rows before it are missing.</exception>

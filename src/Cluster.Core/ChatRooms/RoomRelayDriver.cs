@@ -69,7 +69,8 @@ internal sealed class RoomRelayDriver : IDisposable
     /// <exception cref="HostException">The store does not answer.</exception>
     public Task<long> SharedAsync(string room, long after, long at, RoomStanding standing) => RoomRewind.FindAsync(after, at, standing, async seq =>
     {
-        var page = await PageAsync(room, seq - 1, 1, seq).ConfigureAwait(false) ?? throw new HostException(HostFailure.StoreUnavailable, "The store does not answer.");
+        var page = await PageAsync(room, seq - 1, 1, seq).ConfigureAwait(false)
+            ?? throw new HostException(HostFailure.StoreUnavailable, "The store does not answer.");
         return page is [var item] && item.Seq == seq ? item.AtUnixMs : null;
     });
 

@@ -1,6 +1,8 @@
 namespace ActorCluster.ChatRooms;
 
-/// <summary>Finds how much of what a reader has seen is still a room's history. A restore or a fail-over of the database can replace its newest events.</summary>
+/// <summary>
+/// Finds how much of what a reader has seen is still a room's history. A restore or a fail-over of the database can replace its newest events.
+/// </summary>
 /// <remarks>An event is recognised by its time: one that took its number later has a later time.</remarks>
 internal static class RoomRewind
 {

@@ -30,7 +30,8 @@ internal sealed class ControllerStore : IAsyncDisposable
         var rows = ImmutableArray.CreateBuilder<ControllerRow>();
         var read = await db.ReadAsync(
             row => (
-                Row: new ControllerRow(row.GetString(0), row.GetString(1), row.GetInt64(2), row.GetInt64(3), row.GetInt64(4), row.GetString(5), row.GetString(6)),
+                Row: new ControllerRow(row.GetString(0), row.GetString(1), row.GetInt64(2),
+                    row.GetInt64(3), row.GetInt64(4), row.GetString(5), row.GetString(6)),
                 Host: row.IsDBNull(7) ? (long?)null : row.GetInt64(7)),
             $"""
             SELECT c.name, node, c.life, token, renewal, wanted, timeline, h.life

@@ -2,7 +2,8 @@ namespace ActorCluster.Diagnosis;
 
 /// <summary>Something that is wrong, and of which nothing else would tell.</summary>
 /// <param name="Kind">
-/// <c>no-coordinator</c>, <c>alive-twice</c>, <c>no-unique-key</c>, <c>two-writers</c>, <c>lost-events</c>, <c>writes-fail</c>, <c>damaged</c> or <c>settings</c>.
+/// <c>no-coordinator</c>, <c>alive-twice</c>, <c>no-unique-key</c>, <c>two-writers</c>, <c>lost-events</c>, <c>writes-fail</c>, <c>damaged</c>
+/// or <c>settings</c>.
 /// </param>
 /// <param name="IsFault">A promise does not hold; else a warning that one may not.</param>
 /// <param name="Text">The thing and its mend, for people.</param>

@@ -38,12 +38,15 @@ internal sealed class RegionExam(ActorSystem system)
         return twins;
     }
 
-    /// <summary>A warning if a region of the application remembers its entities in the replicator that our regions share, which keeps nothing on disk.</summary>
+    /// <summary>
+    /// A warning if a region of the application remembers its entities in the replicator that our regions share, which keeps nothing on disk.
+    /// </summary>
     /// <remarks>Akka has one replicator for each role, and the first region decides whether it is durable.</remarks>
     public async Task<List<Finding>> ForgettingAsync()
     {
         const string Replicator = "/system/sharding/replicator";
-        if ((await AskAsync<ActorIdentity>(system.ActorSelection(Replicator), new Identify(null)).ConfigureAwait(false))?.Subject is not { } replicator) return [];
+        if ((await AskAsync<ActorIdentity>(system.ActorSelection(Replicator), new Identify(null)).ConfigureAwait(false))?.Subject is not { } replicator)
+            return [];
         var keys = await AskAsync<GetKeysIdsResult>(replicator, Dsl.GetKeyIds).ConfigureAwait(false);
         if (keys?.Keys.Any(key => key.StartsWith("shard-", StringComparison.Ordinal)) != true) return [];
         var store = await AskAsync<ActorIdentity>(system.ActorSelection($"{Replicator}/durableStore"), new Identify(null)).ConfigureAwait(false);

@@ -51,7 +51,8 @@ internal sealed class StoreExam(StoreSession db, StoreAddress store)
         row => Finding.OfSettings(row.GetString(0) switch
         {
             "recovery" => PostgresHosts.ReadOnly,
-            "encoding" => "The database's encoding is not UTF8, so names, titles and topics with other characters are rejected. Restore a backup into a UTF8 database.",
+            "encoding" =>
+                "The database's encoding is not UTF8, so names, titles and topics with other characters are rejected. Restore a backup into a UTF8 database.",
             "connections" => "PostgreSQL has less than a tenth of its connections left, and rooms that wake need more. Raise max_connections.",
             var off => $"PostgreSQL has {off} = off, so a power cut loses messages that were acknowledged. Set it to on.",
         }),
@@ -68,7 +69,8 @@ internal sealed class StoreExam(StoreSession db, StoreAddress store)
         try
         {
             if (!store.IsPostgres)
-                return await db.AskAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is string and not "ok" and var damage ? [Finding.OfDamage(OneLine.Of($"{damage}"))] : [];
+                return await db.AskAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is string and not "ok" and var damage
+                    ? [Finding.OfDamage(OneLine.Of($"{damage}"))] : [];
             foreach (var table in (await TablesAsync().ConfigureAwait(false)).Where(name => name.StartsWith("ac_", StringComparison.Ordinal)))
                 await db.AskAsync($"SELECT sum(length(CAST(t AS text))) FROM {store.Table(table)} t").ConfigureAwait(false);
             return [];

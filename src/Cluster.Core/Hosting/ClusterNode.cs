@@ -206,7 +206,8 @@ internal sealed class ClusterNode : INodeView
         if (services.GetService<IConfiguration>() is { } configuration) Doubts.AddRange(MisspelledKeys.Warnings(configuration, Settings.Path, Options));
         Doubts.ForEach(log.Doubtful);
         if (system.Settings.Config.GetStringList(AkkaNeighbours.SeedNodes).Count > 0)
-            throw new ClusterStartException($"{AkkaNeighbours.SeedNodes} is set, which can form a second cluster. Remove it: nodes find each other through the database.");
+            throw new ClusterStartException(
+                $"{AkkaNeighbours.SeedNodes} is set, which can form a second cluster. Remove it: nodes find each other through the database.");
         Duties.AddControllers();
         ControllerExtensions.RefuseUnknown(Settings, ControllerSetups);
         _cluster = Cluster.Get(system);
@@ -217,7 +218,8 @@ internal sealed class ClusterNode : INodeView
         log.Starts(Options.Node.Name, StoreLocation.Describe(Store), _cluster.SelfAddress.ToString());
         await Duties.StartAsync(log, stop).ConfigureAwait(false);
         var former = FormerRoom.All(Store, progress => _waitsFor = progress, log, TimeProvider.System);
-        Origin = await StorePreparation.RunAsync(Store, former, waits => Waits(log, waits), new KnownStore(Options.Data, Store), Migrations, stop).ConfigureAwait(false);
+        Origin = await StorePreparation.RunAsync(Store, former, waits =>
+            Waits(log, waits), new KnownStore(Options.Data, Store), Migrations, stop).ConfigureAwait(false);
         Chat.FormerNames = former.Renamed;
         await Duties.PassCheckersAsync(waits => Waits(log, waits), stop).ConfigureAwait(false);
         _waitsFor = null;

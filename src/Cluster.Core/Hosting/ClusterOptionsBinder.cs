@@ -19,7 +19,8 @@ internal sealed class ClusterOptionsBinder
     private ClusterOptionsBinder(object options, IConfigurationSection section) => Bind(options, section, "");
 
     /// <summary>Binds, and says what could not be taken, which keys of the former engine were passed over, and what is probably a mistake.</summary>
-    public static (ImmutableArray<string> Faults, ImmutableArray<string> Ignored, ImmutableArray<string> Warnings) Bind(object options, IConfigurationSection section)
+    public static (ImmutableArray<string> Faults, ImmutableArray<string> Ignored, ImmutableArray<string> Warnings) Bind(
+        object options, IConfigurationSection section)
     {
         var binder = new ClusterOptionsBinder(options, section);
         return (binder._faults.ToImmutable(), binder._ignored.ToImmutable(), binder._warnings.ToImmutable());
@@ -80,7 +81,8 @@ internal sealed class ClusterOptionsBinder
         }
 
         if (!IsSection(type))
-            return children.Count > 0 ? Fault($"{section.Path} is a section here; give it one value, of the kind {TypedValues.Expected(type)}.") : Value(type, section);
+            return children.Count > 0
+                ? Fault($"{section.Path} is a section here; give it one value, of the kind {TypedValues.Expected(type)}.") : Value(type, section);
 
         present ??= Activator.CreateInstance(type)!;
         if (section.Value is { Length: > 0 } && children.Count == 0)

@@ -27,7 +27,8 @@ internal static class ClusterOptionsValidator
         if (!PlainName.Is(node.Name))
             yield return $"Cluster:Node:Name is '{node.Name}'; {PlainName.Mend}.";
         // Where clients are sent to its LAN address they are in that network, and so its media reach them.
-        var servesLan = node.IsListed && Uri.TryCreate(node.Clients, UriKind.Absolute, out var url) && (LanAddress.Is(url.IdnHost) || url.HostNameType == UriHostNameType.Dns);
+        var servesLan = node.IsListed && Uri.TryCreate(node.Clients, UriKind.Absolute, out var url)
+            && (LanAddress.Is(url.IdnHost) || url.HostNameType == UriHostNameType.Dns);
         if (node.DisableLan && !servesLan && options.Media.IsOn && (options.Media.PublicAddress.Length == 0 || LanAddress.Is(options.Media.PublicAddress)))
             yield return $"Cluster:Media:PublicAddress is '{options.Media.PublicAddress}', so media would announce a LAN address; give a public one, or set Cluster:Node:DisableLan to false.";
         if (!NodeLink.TryParse(node.Link, out var link))

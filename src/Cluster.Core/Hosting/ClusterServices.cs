@@ -21,10 +21,14 @@ public static class ClusterServices
 {
     /// <summary>
     /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>, <see cref="IJobs"/>,
-    /// <see cref="IClientSessions"/> and <see cref="IDrains"/> for the node that <c>AddAkka</c> makes with <see cref="ClusterNodeExtensions.WithClusterNode"/>. The gateway's
+    /// <see cref="IClientSessions"/> and <see cref="IDrains"/> for the node that <c>AddAkka</c> makes with
+    /// <see cref="ClusterNodeExtensions.WithClusterNode"/>. The gateway's
     /// <c>AddClusterGateway</c> does it too.
     /// </summary>
-    /// <remarks>The host then starts its web server before the actor system, so that health checks are answered while the node still waits for the store or for others.</remarks>
+    /// <remarks>
+    /// The host then starts its web server before the actor system, so that health checks are answered while the node still waits for the store
+    /// or for others.
+    /// </remarks>
     public static IServiceCollection AddClusterServices(this IServiceCollection services)
     {
         if (services.Any(s => s.ServiceType == typeof(ClusterNode))) return services;

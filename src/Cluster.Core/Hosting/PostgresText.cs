@@ -69,7 +69,8 @@ internal static partial class PostgresText
 
     private static IEnumerable<(string Key, string Value)> PairsOfUrl(string text)
     {
-        if (Url().Match(text) is not { Success: true } url) throw new FormatException("it is no valid URL; encode special characters in the password, as %2F for '/'");
+        if (Url().Match(text) is not { Success: true } url)
+            throw new FormatException("it is no valid URL; encode special characters in the password, as %2F for '/'");
         (string Key, string Value)[] parts = [.. ((string[])["user", "password", "host", "dbname"]).Select(key => (key, url.Groups[key].Value))];
         var query = url.Groups["query"].Value.Split('&', StringSplitOptions.RemoveEmptyEntries).Select(pair => pair.Split('=', 2));
         return parts.Concat(query.Select(pair => (pair[0], pair.ElementAtOrDefault(1) ?? ""))).Select(part => (part.Item1, Uri.UnescapeDataString(part.Item2)));
@@ -96,7 +97,7 @@ internal static partial class PostgresText
     private static partial Regex Scheme();
 
     [GeneratedRegex("""
-        ^[a-z]+:// (?: (?<user>[^:/?@]*) (?: :(?<password>.*) )? @ )?
+        ^[a-z]+:// (?: (?<user>[^:/?@]*) (?: :(?<password>[^/?]*) )? @ )?
         (?<host> (?: (?: \[[0-9a-f:.]+\] | [\w.%-]+ ) (?: :\d+ )? (?: ,(?!/) | (?=[/?]|$) ) )* )
         (?: /(?<dbname>[^?@]*) )? (?: \?(?<query>.*) )? $
         """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace, matchTimeoutMilliseconds: 1_000)]

@@ -24,7 +24,8 @@ internal static class SecretFiles
     public static string Read(string key, string path)
     {
         // The path is not quoted: the secret itself may have been given here by mistake.
-        if (!File.Exists(path)) throw new ClusterStartException($"{key} names no file that this process can see. Give the path of the file that holds the secret.");
+        if (!File.Exists(path))
+            throw new ClusterStartException($"{key} names no file that this process can see. Give the path of the file that holds the secret.");
         return ForeignFile.Read(path).Text.Trim() is { Length: > 0 } secret ? secret : throw new ClusterStartException($"{key} names {path}, which is empty.");
     }
 }

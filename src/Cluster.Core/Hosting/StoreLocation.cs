@@ -43,9 +43,13 @@ internal static partial class StoreLocation
         return new StoreAddress(true, text.ConnectionString, schema);
     }
 
-    public static StoreAddress OfFile(string path) => new(false, new SqliteConnectionStringBuilder { DataSource = Path.GetFullPath(path) }.ConnectionString, "");
+    public static StoreAddress OfFile(string path) =>
+        new(false, new SqliteConnectionStringBuilder { DataSource = Path.GetFullPath(path) }.ConnectionString, "");
 
-    /// <summary>The file that a path, or a connection string such as <c>Data Source=chat.db</c>, names. A file that is called like the whole text stays in use.</summary>
+    /// <summary>
+    /// The file that a path, or a connection string such as <c>Data Source=chat.db</c>, names. A file that is called like the whole text stays
+    /// in use.
+    /// </summary>
     public static string FileOf(string text) => DataSource().Match(text) is { Success: true } source && !File.Exists(text) ? source.Groups[1].Value : text;
 
     /// <summary>Kind and place, without passwords.</summary>

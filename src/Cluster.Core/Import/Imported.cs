@@ -21,7 +21,8 @@ internal sealed record ImportedHost(string Name, string Machine, Dictionary<stri
     /// <summary>People write a machine with its domain and without.</summary>
     public static ImportedHost? Find(IReadOnlyList<ImportedHost> hosts, string name)
     {
-        return Only(h => Same(Composed(h.Called), Composed(name))) ?? Only(h => Same(h.Name, name.Replace(':', '-'))) ?? Only(h => Same(h.Machine, Bare(name))) ?? Only(h => Same(Short(h.Machine), Bare(name)) || Same(h.Machine, Short(name)));
+        return Only(h => Same(Composed(h.Called), Composed(name))) ?? Only(h => Same(h.Name, name.Replace(':', '-')))
+            ?? Only(h => Same(h.Machine, Bare(name))) ?? Only(h => Same(Short(h.Machine), Bare(name)) || Same(h.Machine, Short(name)));
 
         ImportedHost? Only(Func<ImportedHost, bool> fits) => hosts.Where(fits).DistinctBy(h => h.Name).ToList() is [var one] ? one : null;
         static string Composed(string text) => ChatRooms.ChatNames.TryForm(text) ?? text;

@@ -103,7 +103,8 @@ internal sealed class Lobster(Imported imported)
         foreach (var node in nodes)
         {
             var link = node.Host.Contains(':', StringComparison.Ordinal) ? $"[{node.Host.Trim('[', ']')}]:{node.Port}" : $"{node.Host}:{node.Port}";
-            imported.Hosts.Add(new ImportedHost(node.Name, node.Host, new() { ["Node:Link"] = link, ["Node:Mode"] = $"{(node.IsMaster ? NodeMode.Controller : NodeMode.Worker)}" })
+            imported.Hosts.Add(new ImportedHost(
+                node.Name, node.Host, new() { ["Node:Link"] = link, ["Node:Mode"] = $"{(node.IsMaster ? NodeMode.Controller : NodeMode.Worker)}" })
             {
                 Called = node.Key.Values[0],
             });
@@ -127,11 +128,15 @@ internal sealed class Lobster(Imported imported)
             return new(key, Plain(name), host, given[0], TimeSpan.FromMilliseconds(given[1]), TimeSpan.FromMilliseconds(given[2]), given[3], isMaster);
         }
 
-        /// <summary>Lobster lets names have spaces and any letters. Stored rows and settings go by this form, so it never changes for a name that has one.</summary>
+        /// <summary>
+        /// Lobster lets names have spaces and any letters. Stored rows and settings go by this form, so it never changes for a name that has
+        /// one.
+        /// </summary>
         public static string Plain(string name)
         {
             var plain = string.Concat(name.Select(c => c == ' ' || !char.IsAscii(c) ? '_' : c));
-            return plain is ['_', ..] && !char.IsAscii(name[0]) ? $"node-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)), 0, 4)}" : plain;
+            return plain is ['_', ..] && !char.IsAscii(name[0])
+                ? $"node-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)), 0, 4)}" : plain;
         }
 
         /// <summary>Shows a node under its own name, where that is not its plain one.</summary>

@@ -90,7 +90,8 @@ internal sealed record Life
     /// <summary>With what a node announces of itself.</summary>
     public Life With(ClusterOptions options) => this with
     {
-        Url = options.Node is { DisableLan: true, IsListed: false, Clients.Length: > 0 } && LanAddress.Is(new Uri(options.Node.Clients).IdnHost) ? "" : options.Node.Clients,
+        Url = options.Node is { DisableLan: true, IsListed: false, Clients.Length: > 0 }
+            && LanAddress.Is(new Uri(options.Node.Clients).IdnHost) ? "" : options.Node.Clients,
         Description = OneLine.Of(options.Descriptions.GetValueOrDefault(Name, ""), 200),
         Roles = options.Node.DisableLan ? $"{Roles},{NoLan}".TrimStart(',') : Roles,
         Zone = options.Node.Zone,

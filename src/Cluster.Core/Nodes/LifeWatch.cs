@@ -56,5 +56,6 @@ internal sealed class LifeWatch
     /// <summary>Since it is not heard; null while it is.</summary>
     public TimeSpan? UnheardFor(Life life) => _lives.TryGetValue(life.Id, out var seen) && seen.UnheardAt is { } since ? _last - since : null;
 
-    private readonly record struct Seen(long Pulse, LifeState State, TimeSpan PulseAt, TimeSpan StateAt, TimeSpan? UnheardAt, bool IsExpected = false, bool HasMoved = false);
+    private readonly record struct Seen(long Pulse, LifeState State, TimeSpan PulseAt,
+        TimeSpan StateAt, TimeSpan? UnheardAt, bool IsExpected = false, bool HasMoved = false);
 }

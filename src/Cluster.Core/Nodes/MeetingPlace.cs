@@ -70,7 +70,8 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
         if (emptyBy is not null && !(await ReadAsync(db).ConfigureAwait(false)).HasTakerBeside(life)) return false;
-        await db.RunAsync($"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Lives} WHERE state = 'In')", ("life", life)).ConfigureAwait(false);
+        await db.RunAsync(
+            $"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Lives} WHERE state = 'In')", ("life", life)).ConfigureAwait(false);
         if (emptyBy is { } by) await db.RunAsync($"INSERT INTO {Drains} SELECT id, @by FROM {Lives} WHERE id = @life AND state = 'In'", ("by", by.ToUnixTimeMilliseconds()), ("life", life)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
@@ -119,7 +120,8 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
         if (!await IsStillAsync(db, mustBeIn: false).ConfigureAwait(false)) return false;
         if (await db.RunAsync($"UPDATE {Lives} SET state = 'Founding', cluster = @cluster WHERE id = @id AND NOT EXISTS (SELECT 1 FROM {Lives} WHERE state IN ('In', 'Founding'))",
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0) return false;
-        await db.RunAsync($"UPDATE {Cluster} SET id = @cluster, settings = @settings, secret_mark = @mark", ("cluster", cluster), ("settings", settings), ("mark", secretMark)).ConfigureAwait(false);
+        await db.RunAsync($"UPDATE {Cluster} SET id = @cluster, settings = @settings, secret_mark = @mark",
+            ("cluster", cluster), ("settings", settings), ("mark", secretMark)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
@@ -145,7 +147,8 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
         if (await IsStillAsync(db, mustBeIn: true).ConfigureAwait(false))
             await new EventTable(Store, db).AddAsync(new($"out-{Self!.Id}", ClusterEvent.Out, Self.Name, $"{Self.Name} is out: {why}")).ConfigureAwait(false);
-        if (await db.RunAsync($"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state <> 'Out'", ("why", why), ("id", Self!.Id)).ConfigureAwait(false) > 0)
+        if (await db.RunAsync($"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state <> 'Out'",
+            ("why", why), ("id", Self!.Id)).ConfigureAwait(false) > 0)
             await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
@@ -201,7 +204,8 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
             ("why", why), ("id", life.Id), ("state", life.State.ToString())).ConfigureAwait(false) == 0) return false;
         await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
         if (life.State == LifeState.In)
-            await new EventTable(Store, db).AddAsync(new($"out-{life.Id}", ClusterEvent.Lost, life.Name, $"{life.Name} is lost: {why}") { Inputs = inputs }).ConfigureAwait(false);
+            await new EventTable(Store, db)
+                .AddAsync(new($"out-{life.Id}", ClusterEvent.Lost, life.Name, $"{life.Name} is lost: {why}") { Inputs = inputs }).ConfigureAwait(false);
         return true;
     }
 

@@ -14,7 +14,10 @@ using Npgsql;
 
 namespace ActorCluster.Nodes;
 
-/// <summary>Migrates the schema before anything else looks at the store, one node at a time: of twelve that start at once on an empty database, eleven would fail.</summary>
+/// <summary>
+/// Migrates the schema before anything else looks at the store, one node at a time: of twelve that start at once on an empty database, eleven
+/// would fail.
+/// </summary>
 internal static class StorePreparation
 {
     public const string TablesLock = "hashtext('actorcluster tables')";
@@ -53,7 +56,8 @@ internal static class StorePreparation
     /// <param name="cancel">The node is to stop.</param>
     /// <exception cref="ClusterStartException">The store is there, and cannot be used.</exception>
     public static async Task<StoreOrigin> RunAsync(
-        StoreAddress store, TakeOver former, Action<string> waits, KnownStore? known = null, IEnumerable<Migration>? own = null, CancellationToken cancel = default)
+        StoreAddress store, TakeOver former, Action<string> waits, KnownStore? known = null,
+            IEnumerable<Migration>? own = null, CancellationToken cancel = default)
     {
         StoreOrigin? origin = null;
         await RepeatAsync(store, async db =>
@@ -94,7 +98,8 @@ internal static class StorePreparation
         {
             try
             {
-                if (await Task.Run(() => OnceAsync(store, prepare)).ConfigureAwait(false) is not { } reason) return; // On a thread that SQLite's driver may block.
+                // On a thread that SQLite's driver may block.
+                if (await Task.Run(() => OnceAsync(store, prepare)).ConfigureAwait(false) is not { } reason) return;
                 waits(reason);
             }
             catch (Exception cause) when (cause is DbException or IOException or UnauthorizedAccessException or TimeoutException or System.Net.Sockets.SocketException)
@@ -102,8 +107,10 @@ internal static class StorePreparation
                 if (Refusal(store, cause) is { } refusal) throw new ClusterStartException(refusal, cause);
                 waits(cause is SqliteException { SqliteErrorCode: Busy }
                     ? $"another process holds {PathOf(store)}; a node that takes over a former store may need a minute"
-                    : cause is PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } ? $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnly}"
-                    : cause is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } ? "a migration waits for a table that another session has locked"
+                    : cause is PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction }
+                        ? $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnly}"
+                    : cause is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable }
+                        ? "a migration waits for a table that another session has locked"
                     : $"{StoreLocation.Describe(store)} does not answer: {cause.Message}");
             }
             await Task.Delay(Pause, cancel).ConfigureAwait(false);
@@ -138,7 +145,8 @@ internal static class StorePreparation
             throw new ClusterStartException($"A restore into {place} has not come to its end. Drop that schema, and restore again.");
         if (await Migrations.ExistsAsync(db, store, "ac_cluster").ConfigureAwait(false))
         {
-            if (await db.CountAsync($"SELECT coalesce(max(schema_version), 1) FROM {store.Table("ac_cluster")}").ConfigureAwait(false) is var version and > NodeSchema.Version)
+            if (await db.CountAsync($"SELECT coalesce(max(schema_version), 1) FROM {store.Table("ac_cluster")}").ConfigureAwait(
+                false) is var version and > NodeSchema.Version)
             {
                 throw new ClusterStartException(
                     $"{place} has schema version {version}; this build knows up to {NodeSchema.Version}. Start the newer release that wrote it, or name another store.");

@@ -75,7 +75,8 @@ public sealed class MailOptions
         if (From.Length > 0 && !IsAddress(From)) yield return $"Mail:From is '{OneLine.Of(From)}'; give one address.";
         if (ServerUrl is not { Scheme: "smtp" or "smtps", UserInfo: "", Host.Length: > 0 })
             yield return "Mail:Server names no server; give smtp://host:port or smtps://host:port, and User and Password beside it.";
-        if (RootCertificate.Length > 0 && ReadRoots().Count == 0) yield return $"Mail:RootCertificate is '{RootCertificate}'; give a readable file with a certificate.";
+        if (RootCertificate.Length > 0 && ReadRoots().Count == 0)
+            yield return $"Mail:RootCertificate is '{RootCertificate}'; give a readable file with a certificate.";
     }
 
     /// <summary>Empty where the file cannot be read.</summary>

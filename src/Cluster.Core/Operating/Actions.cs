@@ -36,7 +36,8 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
         "cancel" when asked["id"].Length == 0 && asked["kind"] is { Length: > 0 } kind => ($"cancel jobs {kind}", () => CancelAllAsync(kind.ToLowerInvariant())),
         "cancel" => Change(action, asked.Id("id"), jobs.CancelAsync),
         "retry" => Change(action, asked.Id("id"), jobs.RetryAsync),
-        _ => throw new ArgumentException($"There is no action '{action}'; there are drain, undrain, forget, mode, settings, switch, move, submit, cancel and retry."),
+        _ => throw new ArgumentException(
+            $"There is no action '{action}'; there are drain, undrain, forget, mode, settings, switch, move, submit, cancel and retry."),
     };
 
     public static string WordsFor(IEnumerable<KeyValuePair<string, string?>> changes) => string.Join(", ", changes.Select(c => c.Value is null ? $"reset {c.Key}" : $"set {c.Key}={c.Value}"));
@@ -54,7 +55,8 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
         var outcome = await node.Duties.Desk.TransactAsync(db => RetiredNode.ForgetAsync(db, node.Store, name)).ConfigureAwait(false);
         node.Life?.Wake();
         return outcome;
-    });
+    }
+    );
 
     /// <summary>Whoever was in controller mode before becomes a worker.</summary>
     private Deed Mode(string name, NodeMode mode) => ($"mode {name} {mode}", () => SetAsync(

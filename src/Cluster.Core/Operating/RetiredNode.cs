@@ -17,7 +17,8 @@ internal static class RetiredNode
             return new(false, $"{name} is a member. Stop it first.");
 
         var found = await db.RunAsync($"DELETE FROM {lives} WHERE lower(name) = lower(@name) AND state = 'Out'", ("name", name)).ConfigureAwait(false);
-        found += await db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '' WHERE lower(node) = lower(@name)", ("name", name)).ConfigureAwait(false);
+        found += await db.RunAsync(
+            $"UPDATE {store.Table("ac_controller")} SET node = '' WHERE lower(node) = lower(@name)", ("name", name)).ConfigureAwait(false);
         var settings = new SettingTable(store, db);
         // Twice: the first reset takes back an operator's value, the second the one that the node had brought.
         for (var layer = 0; layer < 2; layer++)

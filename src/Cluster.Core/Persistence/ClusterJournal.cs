@@ -67,7 +67,8 @@ internal sealed class ClusterJournal : SqlWriteJournal
     }
 
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken) =>
-        _store.WriteAsync(new StatementWork([.. _delete.Select(sql => new StoreStatement(sql, ("id", persistenceId), ("to", toSequenceNr)))], cancellationToken));
+        _store.WriteAsync(
+            new StatementWork([.. _delete.Select(sql => new StoreStatement(sql, ("id", persistenceId), ("to", toSequenceNr)))], cancellationToken));
 
     private async Task WriteAsync(EventsWork events)
     {

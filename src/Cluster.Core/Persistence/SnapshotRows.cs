@@ -17,7 +17,9 @@ internal sealed class SnapshotRows(StoreAddress store)
     public StoreStatement[] Save(string id, long seq, DateTime at, (int Serializer, string Manifest, byte[] Bytes) content) =>
         [new($"INSERT INTO {_table}{Columns} VALUES({Values}) {Again}", ValuesOf(id, seq, at, content))];
 
-    /// <summary>Saves one in place of the older ones, if the journal has its event: else an actor that outlived a loss of commits would bring it back.</summary>
+    /// <summary>
+    /// Saves one in place of the older ones, if the journal has its event: else an actor that outlived a loss of commits would bring it back.
+    /// </summary>
     public StoreStatement[] Replace(string id, long seq, DateTime at, (int Serializer, string Manifest, byte[] Bytes) content) =>
     [
         // PostgreSQL has two commits under way, and the event must stay until this one has ended.

@@ -80,7 +80,9 @@ internal sealed class StoreSession(DbConnection connection, DbTransaction? trans
     /// <summary>Begins a transaction that writes. On SQLite nobody else writes until it ends.</summary>
     public async Task<StoreTransaction> BeginAsync()
     {
-        await (IsPostgres ? RunAsync("BEGIN") : Task.Run(() => RunAsync("BEGIN IMMEDIATE"))).ConfigureAwait(false); // SQLite's driver blocks.
+        // Whatever the server's default is: what is read after a wait for a lock must be current.
+        if (IsPostgres) await RunAsync("BEGIN ISOLATION LEVEL READ COMMITTED").ConfigureAwait(false);
+        else await Task.Run(() => RunAsync("BEGIN IMMEDIATE")).ConfigureAwait(false); // SQLite's driver blocks.
         return new StoreTransaction(this);
     }
 

@@ -56,7 +56,8 @@ internal sealed class ClientSessions(ClusterNode node) : IClientSessions
     {
         protected override void OnReceive(object message)
         {
-            if (message is string order && order.Split('\n', 2) is var parts) Sender.Tell(fronts.Sum(front => front.Disconnect(parts[0], parts.ElementAtOrDefault(1))));
+            if (message is string order && order.Split('\n', 2) is var parts)
+                Sender.Tell(fronts.Sum(front => front.Disconnect(parts[0], parts.ElementAtOrDefault(1))));
         }
     }
 }

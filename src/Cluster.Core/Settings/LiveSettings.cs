@@ -63,7 +63,8 @@ internal sealed class LiveSettings
             var alone = new LiveSettings(0, "", None, None.Add(key, value));
             if (!alone.Faults.IsEmpty) throw new ArgumentException(string.Join(' ', alone.Faults));
             var read = OptionValues.Of(alone.Options).FirstOrDefault(v => v.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
-            if (int.TryParse(value, out var days) && read.Value == $"{days}.00:00:00") throw new ArgumentException($"{read.Key} is '{value}', which would be days; give a unit, such as 30s or 30m.");
+            if (int.TryParse(value, out var days) && read.Value == $"{days}.00:00:00")
+                throw new ArgumentException($"{read.Key} is '{value}', which would be days; give a unit, such as 30s or 30m.");
             set = set.SetItem(read.Key ?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."), read.Value);
         }
         if (set.Count > KeysMax) throw new ArgumentException($"{KeysMax} values are set, as many as are kept; take some back.");

@@ -44,7 +44,8 @@ internal sealed class PlacedShards(Func<Roster> roster, TimeProvider time, Shard
         {
             var node = LifeOf(region);
             // A member without a row may be writing to a copy of the database.
-            (node is null or { State: LifeState.Out } ? gone : shares).Add(new ShardShare(region, [.. shards], node?.Capacity ?? 1, node?.FreeBy) { Pinned = [.. pins[node?.Name ?? ""]] });
+            (node is null or { State: LifeState.Out } ? gone : shares)
+                .Add(new ShardShare(region, [.. shards], node?.Capacity ?? 1, node?.FreeBy) { Pinned = [.. pins[node?.Name ?? ""]] });
         }
         return shares.Count > 0 ? shares : gone;
     }

@@ -72,7 +72,8 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
             var end = (number == 1 ? "" : $" {number}") + "@" + provider;
             var name = wished[..Math.Min(wished.Length, AccountName.CharactersMax - end.Length)];
             if (char.IsHighSurrogate(name[^1])) name = name[..^1];
-            Insert(db, new Account(name + end, null, false), subject); // Read back in any case: another node may do the same.
+            // Read back in any case: another node may do the same.
+            if (Insert(db, new Account(name + end, null, false), subject)) SessionTable.EndAll(db, name + end, time.GetUtcNow());
         }
     }
 

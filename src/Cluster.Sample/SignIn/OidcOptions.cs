@@ -19,7 +19,10 @@ internal sealed class OidcOptions
     /// <summary>The claim by which it tells of an admin; null: it tells of none.</summary>
     public AdminRule? Admin { get; set; }
 
-    /// <summary>Asked for beside <c>openid</c> and <c>profile</c>. Empty: the scope named like the claim of <see cref="Admin"/>, if the provider has one.</summary>
+    /// <summary>
+    /// Asked for beside <c>openid</c> and <c>profile</c>. Empty: the scope named like the claim of <see cref="Admin"/>, if the provider has
+    /// one.
+    /// </summary>
     public string[] Scopes { get; set; } = [];
 
     public bool IsOn => Authority.Length > 0;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Security.Claims;
+using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 
 namespace ActorCluster.Sample.SignIn;
@@ -59,6 +60,12 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
         }
 
         if (!lasts) context.RejectPrincipal();
+    }
+
+    /// <summary>Ends the session of a cookie that a new sign-in replaces. No sign-out could end it afterwards.</summary>
+    public async Task EndReplacedAsync(HttpContext context)
+    {
+        if ((await context.AuthenticateAsync(SignInSetup.Cookie)).Principal is { } before && SessionOf(before) is { } id) sessions.End(id);
     }
 
     public void Remember(string id, bool lasts)

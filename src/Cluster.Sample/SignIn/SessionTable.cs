@@ -95,6 +95,13 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         """,
         ("name", name), ("since", since), ("now", now.ToUnixTimeSeconds()));
 
+    /// <summary>For an OpenID account that is made again after it was deleted: it has the credential of its former sessions.</summary>
+    public static void EndAll(SampleSession db, string name, DateTimeOffset now)
+    {
+        db.Run("UPDATE sample_session SET credential = '' WHERE name = @name", ("name", name));
+        db.Run("UPDATE sample_credential SET since = @now WHERE name = @name", ("name", name), ("now", now.ToUnixTimeSeconds()));
+    }
+
     /// <summary>The same password has a stronger hash now: its sessions go on.</summary>
     public static void Rehashed(SampleSession db, string name, string before, string after)
     {

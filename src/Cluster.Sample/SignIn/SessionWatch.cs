@@ -47,7 +47,8 @@ internal sealed class SessionWatch(SessionTable sessions, SessionCheck check, IC
                 {
                     check.Remember(same.Key.Session, lasts: false);
                     foreach (var request in same) await request.CancelAsync();
-                    _ = clients.DisconnectSessionAsync(same.Key.User, same.Key.Session, stoppingToken); // A member that is slow to confirm holds up no other session.
+                    // A member that is slow to confirm holds up no other session.
+                    _ = clients.DisconnectSessionAsync(same.Key.User, same.Key.Session, stoppingToken);
                 }
             }
             catch (Exception cause) when (cause is DbException or IOException or TimeoutException)

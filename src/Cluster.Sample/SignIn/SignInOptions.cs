@@ -28,7 +28,8 @@ internal sealed class SignInOptions
         var options = new SignInOptions();
         var faults = new List<string>();
         foreach (var (key, value) in configuration.GetSection(Section).AsEnumerable(makePathsRelative: true).OrderBy(s => s.Key, StringComparer.Ordinal))
-            if (value is { Length: > 0 } && options.Take(key, value.Trim()) is { } fault) faults.Add($"{Section}:{key} is '{(key.Contains("Secret", StringComparison.OrdinalIgnoreCase) ? "..." : value)}'; {fault}.");
+            if (value is { Length: > 0 } && options.Take(key, value.Trim()) is { } fault)
+                faults.Add($"{Section}:{key} is '{(key.Contains("Secret", StringComparison.OrdinalIgnoreCase) ? "..." : value)}'; {fault}.");
         faults.AddRange(options.Oidc.Faults().Concat(options.Proxy.Faults()).Select(fault => $"{Section}:{fault}"));
         return faults.Count == 0 ? options : throw new ClusterStartException(string.Join('\n', faults));
     }

@@ -35,6 +35,7 @@ internal static class SignInSetup
             cookie.SlidingExpiration = false; // With it, whoever stays keeps for ever a role that he has lost.
             cookie.ExpireTimeSpan = SessionTable.Lifetime;
             cookie.Events.OnValidatePrincipal = context => context.HttpContext.RequestServices.GetRequiredService<SessionCheck>().ValidateAsync(context);
+            cookie.Events.OnSigningIn = context => context.HttpContext.RequestServices.GetRequiredService<SessionCheck>().EndReplacedAsync(context.HttpContext);
             // Programs ask too: whoever is not let in is told so, and pages know where to sign in.
             cookie.Events.OnRedirectToLogin = context => context.Request.Path.Value is "/cluster" or "/cluster/"
                 ? Results.Redirect("/sign-in.html?return=/cluster").ExecuteAsync(context.HttpContext)

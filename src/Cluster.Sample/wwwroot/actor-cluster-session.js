@@ -162,8 +162,10 @@ export class ClientSession {
       case 'ok': this.accepted(frame, effects); break;
       case 'err': this.refused(frame, effects); break;
       case 'items': this.rooms.items(roomOf(frame), frame.items ?? [], effects); break;
-      case 'skip': this.rooms.skip(roomOf(frame), frame.after, effects); break;
-      case 'rewind': this.rooms.rewind(roomOf(frame), frame.after, effects); break;
+      case 'skip': case 'rewind':
+        this.rooms[frame.op](roomOf(frame), frame.after, effects);
+        if (frame.at) this.rooms.saw(roomOf(frame), [{ seq: frame.after, at: frame.at }]);
+        break;
       case 'left': this.rooms.ended(roomOf(frame), frame.code, frame.message, effects); break;
       case 'typing': effects.push({ typing: { room: roomOf(frame), user: frame.user ?? '' } }); break;
       case 'rooms': effects.push({ roomsChanged: true }); break;
@@ -228,6 +230,7 @@ export class ClientSession {
     this.commands.settle(command);
     if (opensRoom(command)) this.rooms.opened(command.room, frame.after ?? frame.seq ?? 0);
     else if (command.kind === 'leave') this.rooms.left(command.room);
+    if (opensRoom(command) && frame.at) this.rooms.saw(command.room, [{ seq: frame.after, at: frame.at }]);
     if (command.kind === 'history') this.rooms.saw(command.room, frame.items ?? []);
     if (command.kind === 'fill') this.rooms.filled(command, frame, effects);
     else effects.push({ complete: command, answer: answerOf(command, frame) });

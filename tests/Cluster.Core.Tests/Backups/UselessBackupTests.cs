@@ -28,7 +28,8 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         int Made() => net.Notes.Count(note => note.Contains("A backup is made", StringComparison.Ordinal));
 
         Task WarnsAsync(string text) => TestCluster.UntilAsync(
-            text, () => ann.Status.Findings.Select(finding => finding.Text), found => found.Any(one => one.StartsWith(text, StringComparison.Ordinal)), TimeSpan.FromSeconds(30));
+            text, () => ann.Status.Findings.Select(finding => finding.Text), found =>
+                found.Any(one => one.StartsWith(text, StringComparison.Ordinal)), TimeSpan.FromSeconds(30));
     }
 
     [Fact]

@@ -48,7 +48,8 @@ public sealed class ClusterOptionsTests
     public void Keys_of_the_former_engine_are_passed_over_and_named()
     {
         var section = Section([.. s_good, ("Node:ControlLink", "10.0.0.1:8092"), ("Times:RebalanceDelay", "00:00:01"), ("Downing:Unstable", "a"), ("Downing:Unstable:0", "b")]);
-        Assert.Equal((0, "Cluster:Downing:Unstable Cluster:Node:ControlLink Cluster:Times"), ClusterOptionsBinder.Bind(new ClusterOptions(), section) is var (faults, ignored, _) ? (faults.Length, string.Join(' ', ignored.Order(StringComparer.Ordinal))) : default);
+        Assert.Equal((0, "Cluster:Downing:Unstable Cluster:Node:ControlLink Cluster:Times"), ClusterOptionsBinder.Bind(
+            new ClusterOptions(), section) is var (faults, ignored, _) ? (faults.Length, string.Join(' ', ignored.Order(StringComparer.Ordinal))) : default);
     }
 
     private static ClusterOptions Read(params (string Key, string Value)[] settings)

@@ -63,7 +63,8 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
         await using var net = new TestNet(output)
         {
             With = akka => akka.WithShardRegion<Order>(
-                "order", id => Props.Create(() => new Order(id, starts)), HashCodeMessageExtractor.Create(2, message => message as string), new() { RememberEntities = true }),
+                "order", id => Props.Create(() => new Order(id, starts)), HashCodeMessageExtractor.Create(2, message =>
+                    message as string), new() { RememberEntities = true }),
         };
         var ann = (await net.StartInOrderAsync("ann"))[0];
         await ann.Region<Order>().Ask("order-17", TestCluster.Patience);

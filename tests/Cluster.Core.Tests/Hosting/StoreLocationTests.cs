@@ -37,7 +37,7 @@ public sealed class StoreLocationTests
 
     [Theory]
     [InlineData("postgres://chat:S3cr3t%2FPw@db:5433/rooms?sslmode=disable")]
-    [InlineData("postgresql://db:5433/rooms?user=chat&password=S3cr3t/Pw&sslmode=disable")]
+    [InlineData("postgresql://db:5433/rooms?user=chat&password=S3cr3t/Pw&sslmode=disable&application_name=chat@node1")]
     [InlineData("host=db port=5433 user=chat password=S3cr3t/Pw dbname=rooms sslmode=disable")]
     [InlineData("host = db  port=5433 user=chat password='S3cr3t/Pw' dbname=rooms sslmode=disable")]
     public void Both_forms_of_libpq_are_read(string text)

@@ -83,7 +83,8 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
 
     private static ClusterNode NodeOf(string json)
     {
-        var section = new ConfigurationBuilder().AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes($$"""{"Cluster":{{json}}}"""))).Build().GetSection("Cluster");
+        var section = new ConfigurationBuilder()
+            .AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes($$"""{"Cluster":{{json}}}"""))).Build().GetSection("Cluster");
         return ClusterNode.Of(new AkkaConfigurationBuilder(new ServiceCollection(), "collab").WithClusterNode(section, defaults =>
             (defaults.Node.Name, defaults.Secret, defaults.Store.Sqlite) = ("node1", "only for tests", "cluster.db")));
     }

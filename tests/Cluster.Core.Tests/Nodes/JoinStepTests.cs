@@ -73,7 +73,8 @@ public sealed class JoinStepTests
     [InlineData("mark")]
     [InlineData("other")]
     public void A_member_whose_heartbeat_stands_still_in_this_database_is_neither_joined_nor_believed(string mark) => Assert.Equal(
-        "wait: no heartbeat of ann or another member has arrived in the database yet", Next(Rows.Of("ann:in me:starting") with { SecretMark = mark }, new LifeWatch()));
+        "wait: no heartbeat of ann or another member has arrived in the database yet",
+            Next(Rows.Of("ann:in me:starting") with { SecretMark = mark }, new LifeWatch()));
 
     private static LifeWatch Beating(Roster rows)
     {
@@ -83,7 +84,8 @@ public sealed class JoinStepTests
     }
 
     private static string Next(Roster rows, LifeWatch? watch = null) =>
-        JoinStep.Next(rows, rows.Lives[^1].Name == "me" ? rows.Lives[^1] : rows.Find("me"), s_settings, ["mark", "former"], watch ?? Beating(rows), life => life.Name != "deaf") switch
+        JoinStep.Next(rows, rows.Lives[^1].Name == "me" ? rows.Lives[^1] : rows.Find("me"), s_settings, ["mark", "former"], watch ?? Beating(rows), life =>
+            life.Name != "deaf") switch
         {
             JoinStep.Join(var member) => $"join {member.Name}",
             JoinStep.Wait(var reason) => $"wait: {reason}",

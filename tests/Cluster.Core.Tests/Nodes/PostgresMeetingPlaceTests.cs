@@ -41,7 +41,8 @@ public sealed class PostgresMeetingPlaceTests(PostgresServer server) : MeetingPl
         var (ann, bob, carl) = await ThreeAsync();
         await using var frozen = await Store.OpenAsync(SessionKind.Prompt);
         await using var transaction = await frozen.BeginAsync();
-        await frozen.RunAsync($"SELECT 1 FROM {Store.Table("ac_cluster")} FOR UPDATE; UPDATE {Store.Table("ac_life")} SET state = 'Out' WHERE id = {ann.Life.Id}");
+        await frozen.RunAsync(
+            $"SELECT 1 FROM {Store.Table("ac_cluster")} FOR UPDATE; UPDATE {Store.Table("ac_life")} SET state = 'Out' WHERE id = {ann.Life.Id}");
         var since = Stopwatch.StartNew();
 
         var row = await SeenAsync(bob, carl); // Pulses go on.

@@ -66,7 +66,8 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
         await Assert.ThrowsAsync<ChatRoomException>(() => ann.Rooms.SayAsync("raku", "eve", "rejected"));
         await TestCluster.UntilAsync(
             "the commit still waits, after the node has given up",
-            () => primary.Execute("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND now() - query_start > '12 s' AND query LIKE '%ac_journal%'"),
+            () => primary.Execute(
+                "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND now() - query_start > '12 s' AND query LIKE '%ac_journal%'"),
             waiting => waiting is > 0L, TimeSpan.FromSeconds(20));
         Assert.Equal(1L, primary.Execute("SELECT count(*) FROM actorcluster.ac_journal WHERE persistence_id = 'room/raku'"));
         primary.Stop();
@@ -91,7 +92,8 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
         ann.Node.Life!.StoreWentBack += () => wentBack.TrySetResult();
         var session = first.Execute("SELECT max(pid) FROM pg_locks WHERE locktype = 'advisory'");
         first.Execute($"SELECT pg_terminate_backend({session})");
-        await TestCluster.UntilAsync("ann has a new session", () => first.Execute("SELECT max(pid) FROM pg_locks WHERE locktype = 'advisory'"), now => now is int && !now.Equals(session));
+        await TestCluster.UntilAsync("ann has a new session", () =>
+            first.Execute("SELECT max(pid) FROM pg_locks WHERE locktype = 'advisory'"), now => now is int && !now.Equals(session));
 
         first.Stop();
         first.StartAsStandby();
@@ -117,7 +119,8 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
             await ann.Rooms.SayAsync("raku", "eve", "hello");
             await TestCluster.UntilAsync(
                 "the writers were idle for longer than the server allows",
-                () => server.Execute("SELECT count(*) FROM pg_stat_activity WHERE query LIKE '%ac_file%' AND pid <> pg_backend_pid() AND now() - state_change < '1 s'") is 0L);
+                () => server.Execute(
+                    "SELECT count(*) FROM pg_stat_activity WHERE query LIKE '%ac_file%' AND pid <> pg_backend_pid() AND now() - state_change < '1 s'") is 0L);
         }
 
         var backup = (string)(await ToolTests.JsonAsync("backup", $"{net.Folder}/backups", "--store", $"postgres:{server.ConnectionString}"))["backup"]!;
@@ -132,7 +135,8 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
         for (var watched = Stopwatch.StartNew(); watched.Elapsed < Watched; await next.WaitForNextTickAsync())
         {
             var call = Stopwatch.StartNew();
-            await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => $"{Guid.NewGuid()}").Select(room => TestNet.AnswerAsync(() => node.Rooms.JoinAsync(room, "eve"))));
+            await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => $"{Guid.NewGuid()}")
+                .Select(room => TestNet.AnswerAsync(() => node.Rooms.JoinAsync(room, "eve"))));
             if (call.Elapsed > slowest) slowest = call.Elapsed;
         }
 

@@ -7,7 +7,8 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Persistence;
 
 /// <summary>What Akka.Persistence expects of a journal and a snapshot store, on both databases, beside rooms.</summary>
-public sealed class JournalContractTests(ITestOutputHelper output, PostgresWriterTests.Server server) : IClassFixture<PostgresWriterTests.Server>, IAsyncLifetime
+public sealed class JournalContractTests(ITestOutputHelper output, PostgresWriterTests.Server server)
+    : IClassFixture<PostgresWriterTests.Server>, IAsyncLifetime
 {
     private readonly TestNet _net = new(output);
 
@@ -21,7 +22,8 @@ public sealed class JournalContractTests(ITestOutputHelper output, PostgresWrite
         var scribe = ann.System.ActorOf(Scribe.Of("order"));
         for (var i = 0; i < 3; i++) await Scribe.DoAsync(scribe, order => order.Write(new Tagged("paid", ["red", "green", "blue"])));
 
-        Assert.Equal(9L, Count(ann, "ac_tags t JOIN ac_journal j ON j.ordering = t.ordering_id AND j.persistence_id = 'order' AND j.sequence_number = t.sequence_nr"));
+        Assert.Equal(
+            9L, Count(ann, "ac_tags t JOIN ac_journal j ON j.ordering = t.ordering_id AND j.persistence_id = 'order' AND j.sequence_number = t.sequence_nr"));
     }
 
     [Theory]
@@ -66,8 +68,10 @@ public sealed class JournalContractTests(ITestOutputHelper output, PostgresWrite
             CREATE TRIGGER slow AFTER DELETE ON ac_journal EXECUTE FUNCTION slow()
             """);
 
-        Assert.All(await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.SaveSnapshot("state")))), saved => Assert.IsType<SaveSnapshotSuccess>(saved));
-        Assert.All(await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.DeleteMessages(1)))), gone => Assert.IsType<DeleteMessagesSuccess>(gone));
+        Assert.All(await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.SaveSnapshot("state")))), saved =>
+            Assert.IsType<SaveSnapshotSuccess>(saved));
+        Assert.All(await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.DeleteMessages(1)))), gone =>
+            Assert.IsType<DeleteMessagesSuccess>(gone));
     }
 
     public Task InitializeAsync() => Task.CompletedTask;

@@ -55,7 +55,8 @@ public sealed class QueryTests(ITestOutputHelper output)
             Assert.Equal(["paid"], await ReadAsync(ann, JournalOf(ann).CurrentEventsByTag(tag, Offset.NoOffset()).Select(found => found.Event)));
     }
 
-    private static ClusterReadJournal JournalOf(TestNode node) => PersistenceQuery.Get(node.System).ReadJournalFor<ClusterReadJournal>(ClusterReadJournal.Identifier);
+    private static ClusterReadJournal JournalOf(TestNode node) =>
+        PersistenceQuery.Get(node.System).ReadJournalFor<ClusterReadJournal>(ClusterReadJournal.Identifier);
 
     private static async Task<IEnumerable<T>> ReadAsync<T>(TestNode node, Source<T, Akka.NotUsed> query) =>
         await query.RunWith(Sink.Seq<T>(), node.System.Materializer()).WaitAsync(TestCluster.Patience);

@@ -146,7 +146,8 @@ internal sealed class AccessSequence : IAsyncDisposable
 
     private async Task TypeAsync(WatchedConnection from)
     {
-        foreach (var connection in _connections.Where(one => _model.StayOf(one.User) is not null && _model.StayOf(from.User) is not null)) connection.TypingAllowed++;
+        foreach (var connection in _connections.Where(one => _model.StayOf(one.User) is not null && _model.StayOf(from.User) is not null))
+            connection.TypingAllowed++;
         await AskAsync(from, "typing");
     }
 

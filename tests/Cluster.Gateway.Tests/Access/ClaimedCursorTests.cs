@@ -54,6 +54,27 @@ public sealed class ClaimedCursorTests
         Assert.Equal(["welcome"], texts);
     }
 
+    [Theory]
+    [InlineData(Team, "join", true)]
+    [InlineData("\"room\":\"yard\"", "ping", false)]
+    public async Task A_leave_right_after_the_hello_shows_a_member_what_came_before_and_an_invited_user_nothing(string room, string accepts, bool isShown)
+    {
+        using var folder = new TempFolder();
+        await using var node = await RealNode.StartAsync(folder);
+        await using var lea = await RawClient.GreetAsync(node.Url, "lea");
+        await lea.AskAsync(1, $"\"cmd\":\"create\",{room}");
+        await lea.AskAsync(2, $"\"cmd\":\"do\",{room},\"act\":\"invite\",\"whom\":\"max\"");
+        await using (var first = await RawClient.GreetAsync(node.Url, "max")) await first.AskAsync(1, $"\"cmd\":\"{accepts}\",{room}");
+        await lea.AskAsync(3, $"\"cmd\":\"say\",{room},\"text\":\"for members\"");
+        await lea.AskAsync(4, $"\"cmd\":\"do\",{room},\"act\":\"close\"");
+
+        await using var max = await RawClient.OpenAsync(node.Url, "max");
+        await max.SendAsync($$"""{"op":"hello","v":1,"rooms":[{{{room}},"after":2,"at":1}]}""");
+        await max.SendAsync($$"""{"op":"cmd","id":1,"cmd":"leave",{{room}}}""");
+
+        Assert.Equal(isShown, (await UntilAsync(max, "ok")).Exists(frame => frame.ToJsonString().Contains("for members", StringComparison.Ordinal)));
+    }
+
     private static async Task<List<JsonObject>> UntilAsync(RawClient client, string op)
     {
         var frames = new List<JsonObject>();

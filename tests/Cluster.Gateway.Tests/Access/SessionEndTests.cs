@@ -27,10 +27,15 @@ public sealed class SessionEndTests : IDisposable
         await using var laptop = await RawClient.GreetAsync(two.Url, "nora/laptop");
         await using var tablet = await RawClient.GreetAsync(one.Url, "nora/tablet");
         await using var other = await RawClient.GreetAsync(two.Url, "omar/phone");
+        const string Join = "\"cmd\":\"join\",\"conference\":\"board\"";
+        await other.AskAsync(2, Join);
+        await phone.AskAsync(1, Join);
         var (sessions, cancel) = (one.Get<IClientSessions>(), TestContext.Current.CancellationToken);
 
         Assert.True(await sessions.DisconnectSessionAsync("nora", "phone", cancel) is { Connections: 1, Unreached: [] });
         Assert.Equal("SignedOut", await ByeAsync(phone));
+        // Media ends with it.
+        while (!$"{(await other.NextAsync())!["items"]?.ToJsonString()}".Contains("\"left\",\"user\":\"nora\"", StringComparison.Ordinal)) { }
         Assert.Equal("ok", (string?)(await laptop.AskAsync(1, "\"cmd\":\"ping\""))["op"]);
 
         Assert.Empty((await sessions.DisconnectUserAsync("nora", cancel)).Unreached);

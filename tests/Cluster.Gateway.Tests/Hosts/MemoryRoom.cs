@@ -140,7 +140,9 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         if (client.HasHandled(id.Sequence) && after != IChatHost.Unordered) return TooOld; // A later one took effect: now it would turn their order round.
         var item = new RoomItem(++_decided, decision.Event, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         var changes = _room.Apply(item.Event, item.Seq);
-        var reply = new RoomReply(decision.Refusal, decision.Refusal == RoomRefusal.None ? item.Seq : 0, _room.Members) { ReadsFrom = _room.ReadsFrom(command.User) };
+        var reply = new RoomReply(decision.Refusal, decision.Refusal == RoomRefusal.None
+            ? item.Seq : 0, _room.Members)
+        { ReadsFrom = _room.ReadsFrom(command.User) };
         if (decision.Refusal == RoomRefusal.None) client.Executed(id.Sequence, reply);
         else client.Handled(id.Sequence);
         return () =>

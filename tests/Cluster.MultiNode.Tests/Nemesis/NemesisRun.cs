@@ -61,7 +61,8 @@ internal sealed class NemesisRun : IAsyncDisposable
         await clocks.BuildAsync();
         List<SampleNode> nodes = [.. Enumerable.Range(0, options.Nodes).Select(i => NodeAt(i, folder, network[i], clocks, [$"--Sample:Beacon={sink.Path}", .. options.Settings]))];
         foreach (var node in nodes.Where((_, i) => options.Scenario is not null || i % 2 == 0)) node.Release = options.Before ?? node.Release;
-        var onCopy = NodeAt(options.Nodes, folder, network[options.Nodes], clocks, [$"--Cluster:Store:Postgres={PostgresHost.ConnectionString(StoreFaults.Copy)}"]);
+        var onCopy = NodeAt(options.Nodes, folder, network[options.Nodes], clocks,
+            [$"--Cluster:Store:Postgres={PostgresHost.ConnectionString(StoreFaults.Copy)}"]);
         var run = new NemesisRun(options, folder, network, new(network, nodes, store, clocks, options.Before, onCopy), sink);
         try
         {

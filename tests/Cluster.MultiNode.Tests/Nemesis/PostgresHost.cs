@@ -55,7 +55,8 @@ internal sealed class PostgresHost : IAsyncDisposable
             }
             catch (Exception cause) when (cause is NpgsqlException or TimeoutException or IOException)
             {
-                if (_process.HasExited || TimeProvider.System.GetElapsedTime(started) > Limit) throw new CouldNotRunException($"PostgreSQL did not start: {cause.Message} See postgres.{_generation}.log.");
+                if (_process.HasExited || TimeProvider.System.GetElapsedTime(started) > Limit)
+                    throw new CouldNotRunException($"PostgreSQL did not start: {cause.Message} See postgres.{_generation}.log.");
                 await Task.Delay(50);
             }
         }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Claims;
 using ActorCluster.MultiNode.Tests.Nodes;
+using ActorCluster.Sample.SignIn;
 
 namespace ActorCluster.MultiNode.Tests.SignIn;
 
@@ -56,11 +57,33 @@ public sealed class OidcSignInTests : IAsyncLifetime
         Assert.Equal("/sign-in.html?problem=https", answer.Headers.Location?.OriginalString);
     }
 
-    /// <summary>All the way: to the provider, back, and on to the page that was wanted.</summary>
+    [Fact]
+    public async Task A_cookie_stays_invalid_after_a_new_sign_in_has_replaced_it_or_its_account_was_deleted()
+    {
+        using var browser = new Browser();
+        await SignInAsync(browser, "1", "ann");
+        using var replaced = CopyOf(browser);
+        await SignInAsync(browser, "1", "ann");
+        using var deleted = CopyOf(browser);
+        Assert.Equal(("nobody", "ann@SSO user"), (await replaced.MeAsync(_server), await deleted.MeAsync(_server)));
+
+        using (var db = _server.Get<SampleStore>().Open()) db.Run("DELETE FROM sample_account");
+
+        Assert.Equal(("ann@SSO user", "nobody"), (await SignInAsync("1", "ann"), await deleted.MeAsync(_server)));
+
+        static Browser CopyOf(Browser browser) => new() { Headers = { ["Cookie"] = browser.LastCookie.Split(';')[0] } };
+    }
+
     private async Task<string> SignInAsync(string subject, string name, params string[] groups)
     {
-        _provider.Claims = [new Claim("sub", subject), new Claim("preferred_username", name), .. groups.Select(group => new Claim("groups", group))];
         using var browser = new Browser();
+        return await SignInAsync(browser, subject, name, groups);
+    }
+
+    /// <summary>All the way: to the provider, back, and on to the page that was wanted.</summary>
+    private async Task<string> SignInAsync(Browser browser, string subject, string name, params string[] groups)
+    {
+        _provider.Claims = [new Claim("sub", subject), new Claim("preferred_username", name), .. groups.Select(group => new Claim("groups", group))];
         var url = new Uri(_server.Url, "/account/oidc?return=conference.html%3Fname%3Dstandup");
         for (var steps = 0; steps < 3; steps++)
         {

@@ -66,6 +66,7 @@ internal sealed class SignInServer : IAsyncDisposable
     {
         public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) => Task.FromResult(new DisconnectResult(0, []));
 
-        public Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default) => DisconnectUserAsync(user, cancel);
+        public Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default) =>
+            DisconnectUserAsync(user, cancel);
     }
 }
