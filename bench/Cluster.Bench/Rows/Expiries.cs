@@ -48,7 +48,6 @@ internal static class Expiries
         {
             P50Us = Latencies.Percentile([said], 0.5),
             P99Us = Latencies.Percentile([said], 0.99),
-            More = new Dictionary<string, double> { ["slowest_us"] = Latencies.Percentile([said], 1) },
             Config = new Dictionary<string,
                 JsonNode?>
             { ["rooms"] = options.Rooms, ["messages"] = options.Rooms * Messages, ["store"] = server is null ? "sqlite" : "postgres" },

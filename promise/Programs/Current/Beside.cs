@@ -38,6 +38,8 @@ internal sealed class Beside(Build build, Build released, string folder)
         await using var current = await build.StartAsync("new", data, store);
         await SayAsync(current.Address, 3);
         await EveryFeature.UseAsync(old.Address);
+        await Expect.UntilAsync("the released node's cache knows of the first admin", async () =>
+            !$"{await Web.JsonAsync(old.Address, "GET /account/me")}".Contains("\"code\"", StringComparison.Ordinal));
         Recorded.ExpectIn(await EveryFeature.ReadAsync(current.Address), await EveryFeature.ReadAsync(old.Address));
         Expect.Equal("wilma", await UserAsync(current.Address, cookie));
         Expect.Equal("wilma", await UserAsync(old.Address, await Web.CookieAsync(current.Address, "sign-in", "wilma")));

@@ -6,6 +6,9 @@ namespace ActorCluster.MultiNode.Tests.Nemesis;
 /// <summary>A wall clock for each node: a library before the C library adds what a file says. Under faketime(1) the waits of .NET end at once.</summary>
 internal sealed class WallClocks(string folder)
 {
+    /// <summary>Seconds by which this process is ahead itself, under <c>./test.sh --days-ahead</c>.</summary>
+    private readonly long _own = Environment.GetEnvironmentVariable("WALL_CLOCK") is { } file ? BitConverter.ToInt64(File.ReadAllBytes(file)) : 0;
+
     private string Library => Path.Combine(folder, "wallclock.so");
 
     /// <exception cref="CouldNotRunException">There is no compiler, or the library has no effect.</exception>
@@ -30,7 +33,7 @@ internal sealed class WallClocks(string folder)
     public void Set(string node, TimeSpan ahead)
     {
         using var mapped = new FileStream(FileOf(node), FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
-        mapped.Write(BitConverter.GetBytes((long)ahead.TotalSeconds));
+        mapped.Write(BitConverter.GetBytes(_own + (long)ahead.TotalSeconds));
     }
 
     private string FileOf(string node) => Path.Combine(folder, $"{node}.clock");
