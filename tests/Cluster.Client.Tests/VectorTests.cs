@@ -30,6 +30,9 @@ public class VectorTests
         Assert.NotEmpty(await NodeScript.RunAsync("browser.mjs", NodeScript.Browser("actor-cluster-client.js")));
 
     [Fact]
+    public async Task The_chat_page_reads_again_after_a_rewind() => Assert.NotEmpty(await NodeScript.RunAsync("page.mjs", NodeScript.Browser("chat-rooms.js")));
+
+    [Fact]
     public async Task The_browsers_conference_follows_its_people_and_chooses_whom_it_receives() =>
         Assert.NotEmpty(await NodeScript.RunAsync("conference.mjs", NodeScript.Browser("actor-cluster-conference.js")));
 

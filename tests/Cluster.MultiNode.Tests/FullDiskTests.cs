@@ -47,6 +47,10 @@ public sealed class FullDiskTests(ITestOutputHelper output)
                 && _posted.Any(post => post.Contains("\"store\"", StringComparison.Ordinal)),
             async () => $"{await node.DescribeAsync()} Posted: {string.Join(' ', _posted)}");
 
+        using var http = new HttpClient();
+        var page = await http.GetStringAsync(new Uri(node.Clients, "/cluster/api/nodes?user=operator"), TestContext.Current.CancellationToken);
+        Assert.Contains("Messages cannot be stored", page, StringComparison.Ordinal);
+
         disk.Free();
         var back = await Await.UntilAsync("service is back", TimeSpan.FromSeconds(5), async () =>
             await SayAsync(user) && await node.IsReadyAsync(), node.DescribeAsync);

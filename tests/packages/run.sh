@@ -44,10 +44,10 @@ XML
 try FromPackages "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />"
 try FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />"
 # Akka's durable distributed data fails with any LightningDB but the one that it was built against.
-if grep -o '"LightningDB/[^"]*"' "$work/FromPackages/obj/project.assets.json" | sort -u | grep -qx '"LightningDB/0.16.0"'; then
+if specs=$(cat "$work"/cache/actorcluster.{core,gateway}/*/*.nuspec) && [[ $specs != *'id="LightningDB"'* ]]; then
   passed=$((passed + 1))
 else
-  echo "packages: ours change the application's version of LightningDB." >&2
+  echo "packages: ours demand a version of LightningDB." >&2
   failed=$((failed + 1))
 fi
 # The installed tool, on the store that the server has left, and with the former engine's tool in it.

@@ -129,6 +129,10 @@ public sealed class ImportTests
     }
 
     [Fact]
+    public void A_listed_standby_without_LAN_carries_video_within_its_network() =>
+        Assert.True(Options("Node:Name=camserver2", "Store:Postgres=Host=localhost", "Media:Janus=/bin/true") is { Node.DisableLan: true, Media.IsOn: true });
+
+    [Fact]
     public void One_description_for_several_hosts_labels_none() =>
         Assert.DoesNotContain(Changed(Cam, "東京 1号機;大阪 予備 表", "our two servers").Settings.Keys, key => key.Contains("Descriptions", StringComparison.Ordinal));
 

@@ -46,6 +46,21 @@ public abstract class MediaRoomsTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_placement_does_not_wait_for_maintenance()
+    {
+        var nodes = await StartAsync("a");
+        using var maintenance = _store.Open();
+        using var analyze = maintenance.CreateCommand();
+        analyze.CommandText = _store.Address.IsPostgres ? $"BEGIN; ANALYZE {PlacementSchema.Rooms}" : $"BEGIN; SELECT count(*) FROM {PlacementSchema.Rooms}";
+        await analyze.ExecuteNonQueryAsync();
+
+        Assert.Equal("a", (await nodes[0].PlaceAsync(new PlacementRequest("standup", 5))).Node);
+
+        analyze.CommandText = "ROLLBACK";
+        await analyze.ExecuteNonQueryAsync();
+    }
+
+    [Fact]
     public async Task A_conference_that_is_placed_stays_where_it_is()
     {
         var nodes = await StartAsync("a", "b");
