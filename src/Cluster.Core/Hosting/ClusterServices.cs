@@ -55,8 +55,8 @@ public static class ClusterServices
         });
         services.AddSingleton<IConferencePlacement, ConferencePlacement>();
         services.AddSingleton<IMediaCalls>(provider => new MediaCaller(provider.GetRequiredService<ClusterNode>(), provider.GetRequiredService<IChatHost>(), TimeProvider.System));
-        services.AddHostedService<NodeLifecycle>();
         services.AddHostedService<WebServerFirst>();
+        services.AddHostedService<NodeLifecycle>();
         return services;
     }
 

@@ -13,6 +13,9 @@ internal static class ThreadPoolGuard
     public const int ThreadsMax = 1_000;
 
     private const int StepMin = 8;
+
+    /// <summary>A pool below this size grows whatever the cores do: busy threads outside it hide that its few are blocked.</summary>
+    private const int Small = 8;
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan CalmAfter = TimeSpan.FromSeconds(10);
 
@@ -31,7 +34,7 @@ internal static class ThreadPoolGuard
     /// <param name="waiting">Work items in its queue.</param>
     /// <returns>Null if no more than it has.</returns>
     public static int? Needed(int busy, int runnable, long waiting) =>
-        2 * runnable > busy ? null : (int)Math.Min(ThreadsMax, busy + Math.Min(waiting, Math.Max(busy, StepMin)));
+        busy >= Small && 2 * runnable > busy ? null : (int)Math.Min(ThreadsMax, busy + Math.Min(waiting, Math.Max(busy, StepMin)));
 
     private static void Watch()
     {
