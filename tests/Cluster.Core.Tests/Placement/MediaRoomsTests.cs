@@ -51,7 +51,8 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         var nodes = await StartAsync("a");
         using var maintenance = _store.Open();
         using var analyze = maintenance.CreateCommand();
-        analyze.CommandText = _store.Address.IsPostgres ? $"BEGIN; ANALYZE {PlacementSchema.Rooms}" : $"BEGIN; SELECT count(*) FROM {PlacementSchema.Rooms}";
+        var table = _store.Address.Table(PlacementSchema.Rooms);
+        analyze.CommandText = _store.Address.IsPostgres ? $"BEGIN; ANALYZE {table}" : $"BEGIN; SELECT count(*) FROM {table}";
         await analyze.ExecuteNonQueryAsync();
 
         Assert.Equal("a", (await nodes[0].PlaceAsync(new PlacementRequest("standup", 5))).Node);
