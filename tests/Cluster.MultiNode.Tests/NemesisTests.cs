@@ -12,9 +12,9 @@ namespace ActorCluster.MultiNode.Tests;
 public sealed class NemesisTests(ITestOutputHelper output)
 {
     [Fact]
-    public async Task Faults_for_half_a_minute_on_three_nodes_lose_and_repeat_nothing()
+    public async Task Faults_for_45_s_on_three_nodes_lose_and_repeat_nothing()
     {
-        var report = await RunAsync("30s", "--seed", "11");
+        var report = await RunAsync("45s", "--seed", "11");
         Assert.True(report.GetProperty("faults").GetInt32() >= 4, "Too few faults to tell anything.");
         Assert.True(report.GetProperty("acknowledged").GetInt64() > 500, "Too little was said to tell anything.");
     }
