@@ -40,7 +40,9 @@ internal sealed class Beside(Build build, Build released, string folder)
         await EveryFeature.UseAsync(old.Address);
         await Expect.UntilAsync("the released node's cache knows of the first admin", async () =>
             !$"{await Web.JsonAsync(old.Address, "GET /account/me")}".Contains("\"code\"", StringComparison.Ordinal));
-        Recorded.ExpectIn(await EveryFeature.ReadAsync(current.Address), await EveryFeature.ReadAsync(old.Address));
+        var ofOld = await EveryFeature.ReadAsync(old.Address);
+        ofOld["job"]!.AsObject().Remove("node"); // The node that answers.
+        Recorded.ExpectIn(await EveryFeature.ReadAsync(current.Address), ofOld);
         Expect.Equal("wilma", await UserAsync(current.Address, cookie));
         Expect.Equal("wilma", await UserAsync(old.Address, await Web.CookieAsync(current.Address, "sign-in", "wilma")));
 
