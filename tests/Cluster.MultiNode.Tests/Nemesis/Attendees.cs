@@ -19,10 +19,29 @@ internal sealed class Attendees : IAsyncDisposable
     private readonly Task _attending;
     private int _acknowledged;
 
-    public Attendees(IReadOnlyList<Uri> hosts, ConcurrentQueue<string> errors) =>
-        _attending = Task.WhenAll(Enumerable.Range(0, People).Select(i => Task.Run(() => AttendAsync($"attendee{i}", [.. hosts.Skip(i), .. hosts.Take(i)], errors))));
+    private Attendees(IEnumerable<(string User, ClusterClient Client)> people, ConcurrentQueue<string> errors) =>
+        _attending = Task.WhenAll(people.Select(p => Task.Run(() => AttendAsync(p.User, p.Client, errors))));
 
     public int Acknowledged => _acknowledged;
+
+    /// <summary>Connects all attendees before the first fault: a client that was never connected gives up after a few seconds, by design.</summary>
+    public static async Task<Attendees> GatherAsync(IReadOnlyList<Uri> hosts, ConcurrentQueue<string> errors)
+    {
+        var people = new List<(string, ClusterClient)>();
+        for (var i = 0; i < People; i++)
+        {
+            var options = new ClusterClientOptions
+            {
+                Hosts = [.. hosts.Skip(i), .. hosts.Take(i)],
+                User = $"attendee{i}",
+                SilenceLimit = Crowd.SilenceLimit,
+            };
+            var client = new ClusterClient(options);
+            await client.ConnectAsync();
+            people.Add((options.User, client));
+        }
+        return new Attendees(people, errors);
+    }
 
     /// <summary>Waits for the answers to what is under way.</summary>
     public async ValueTask DisposeAsync()
@@ -53,9 +72,9 @@ internal sealed class Attendees : IAsyncDisposable
             .Take(5).Select(finding => $"In the conference, {finding}.");
     }
 
-    private async Task AttendAsync(string user, IReadOnlyList<Uri> hosts, ConcurrentQueue<string> errors)
+    private async Task AttendAsync(string user, ClusterClient connected, ConcurrentQueue<string> errors)
     {
-        await using var client = new ClusterClient(new ClusterClientOptions { Hosts = hosts, User = user, SilenceLimit = Crowd.SilenceLimit });
+        await using var client = connected;
         var (conference, last, wasOut) = (client.Conference(Name), 0L, true);
         conference.Ended += _ => wasOut = true;
         conference.ItemsReceived += batch =>
@@ -69,7 +88,6 @@ internal sealed class Attendees : IAsyncDisposable
         };
         try
         {
-            await client.ConnectAsync(_over.Token);
             for (var i = 0; !_enough.IsCancellationRequested; i++, await Task.Delay(Between))
             {
                 var text = i % 2 == 0 ? $"{user} says {i}" : "";

@@ -100,7 +100,7 @@ internal sealed class NemesisRun : IAsyncDisposable
     {
         List<Uri> hosts = [.. Arena.Nodes.Select(n => n.Clients)];
         await using var crowd = await Crowd.GatherAsync(hosts, _options.Users, _options.Pause);
-        var attendees = new Attendees(hosts, crowd.Errors);
+        var attendees = await Attendees.GatherAsync(hosts, crowd.Errors);
         await using (attendees) await (_options.Scenario is { } scenario ? PlayAsync(scenario, crowd) : DisturbAsync(crowd));
         return await JudgeAsync(crowd, attendees);
     }
