@@ -23,8 +23,8 @@ build() {
   dotnet restore ActorCluster.sln --locked-mode -v quiet || fail "the restore differs from the lock files, or a package is missing."
   dotnet build ActorCluster.sln -c Release --no-restore -v quiet --nologo || fail "the build failed."
 }
-run_tests() { # project or project:part, further arguments of dotnet test
-  timeout --kill-after=30 900 dotnet test "tests/${1%:*}" -c Release --no-build --nologo --logger "console;verbosity=normal" "${@:2}" |
+run_tests() { # project, further arguments of dotnet test
+  timeout --kill-after=30 900 dotnet test "tests/$1" -c Release --no-build --nologo --logger "console;verbosity=normal" "${@:2}" |
     tee "$log.$1" | grep -av '^ *Passed '
 }
 count_tests() { # project
@@ -43,16 +43,11 @@ finish() {
 
 if [ "$*" = --quick ]; then
   build
-  say "Tests, in three processes at once: most of them wait most of the time"
-  plain='Needs!=root&Needs!=program' name=FullyQualifiedName
-  run_tests Cluster.MultiNode.Tests:1 --filter "$plain&($name~Demo|$name~FailureTests|$name~RefusedStart)" &
-  {
-    TEST_PORT_OFFSET=200 run_tests Cluster.MultiNode.Tests:2 --filter "$plain&$name!~Demo&$name!~FailureTests&$name!~RefusedStart"
-    run_tests Cluster.Client.Tests
-  } &
-  for name in Core Gateway; do run_tests "Cluster.$name.Tests"; done
+  say "Tests, in two processes at once: a third would overload two cores"
+  run_tests Cluster.MultiNode.Tests --filter 'Needs!=root&Needs!=program' &
+  for name in Client Core Gateway; do run_tests "Cluster.$name.Tests"; done
   wait
-  for name in Core.Tests Gateway.Tests Client.Tests MultiNode.Tests:1 MultiNode.Tests:2; do count_tests "Cluster.$name"; done
+  for name in Client Core Gateway MultiNode; do count_tests "Cluster.$name.Tests"; done
   finish
 fi
 

@@ -17,19 +17,22 @@ public sealed class PostgresServer : IDisposable
     private const string Initial = $"-U {User} --auth=scram-sha-256 --pwfile=@ -E UTF8 --locale=C --no-sync -D";
     private static int _schemas;
 
+    /// <summary>Never started. Copying its files takes a fifth of the time of initdb.</summary>
+    private static readonly Lazy<PostgresServer> Template = new(() => new(fsync: false, "initdb", Initial, start: false));
+
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-pg-");
     private readonly string _bin = FindPrograms();
     private readonly Process _guard;
     private readonly bool _fsync;
     private int _port;
 
-    /// <summary>A server with an empty database.</summary>
+    /// <summary>A server with an empty database. All of these have one system identifier.</summary>
     public PostgresServer()
-        : this(fsync: false, "initdb", Initial)
+        : this(fsync: false, "/bin/cp", $"-a {Template.Value.Data}")
     {
     }
 
-    private PostgresServer(bool fsync, string program, string arguments)
+    private PostgresServer(bool fsync, string program, string arguments, bool start = true)
     {
         _fsync = fsync;
         _guard = Guard();
@@ -40,7 +43,7 @@ public sealed class PostgresServer : IDisposable
             // The server refuses to run as root.
             if (Environment.IsPrivilegedProcess) Run("chown", "-R", "postgres", _folder.FullName);
             RunAsOwner(program, [.. arguments.Replace("@", passwordFile, StringComparison.Ordinal).Split(' '), Data]);
-            StartSomewhere();
+            if (start) StartSomewhere();
         }
         catch
         {

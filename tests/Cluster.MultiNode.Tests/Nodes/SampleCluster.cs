@@ -12,9 +12,6 @@ internal sealed class SampleCluster : IAsyncDisposable
     private const int FirstLinkPort = 9380;
     private static readonly TimeSpan ReadyLimit = TimeSpan.FromSeconds(60);
 
-    /// <summary>Keeps two test processes that run at once from choosing the same ports.</summary>
-    private static readonly int PortOffset = int.Parse(Environment.GetEnvironmentVariable("TEST_PORT_OFFSET") ?? "0", CultureInfo.InvariantCulture);
-
     private readonly List<SampleNode> _all = [];
     private readonly string? _postgres;
 
@@ -40,7 +37,7 @@ internal sealed class SampleCluster : IAsyncDisposable
     /// <summary>Another node, not started. Arguments given later win over the usual ones; null leaves one out.</summary>
     public SampleNode Add(string name, params string?[] with)
     {
-        var (clients, link) = (Free(FirstClientPort + PortOffset), Free(FirstLinkPort + PortOffset));
+        var (clients, link) = (Free(FirstClientPort), Free(FirstLinkPort));
         var log = string.Create(CultureInfo.InvariantCulture, $"{name}.{_all.Count + 1}.log");
         var node = new SampleNode(name, new Uri(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{clients}")), link, Folder.At(log), [.. Arguments(name, clients, link, with)]);
         _all.Add(node);
