@@ -49,7 +49,8 @@ internal sealed partial class GatewaySession : IPresenceListener
     private async Task<byte[]> FoundInAsync(ClientFrame.Command command, RoomAccess access)
     {
         var before = command.Fields.Before > 0 ? Math.Min(command.Fields.Before, access.Head + 1) : access.Head + 1;
-        if (await _host.SearchAsync(KeyOf(command.Room!)!, command.Text!, before, access.From, (int)command.Limit).ConfigureAwait(false) is not var (found, goesOn)) return StoreAway(command);
+        if (await _host.SearchAsync(KeyOf(command.Room!)!, command.Text!, before, access.From, (int)command.Limit).ConfigureAwait(false)
+            is not var (found, goesOn)) return StoreAway(command);
         var shown = found.Take(FittingOf(found)).ToList();
         if (shown.Count < found.Count) goesOn = shown[^1].Seq;
         return ServerFrames.Ok(command.Id, w =>

@@ -68,7 +68,8 @@ public sealed class MistypedStartTests : IAsyncDisposable
         for (var room = 0; room < 20; room++) await client.JoinAsync($"room{room}", cancel);
 
         using var said = new StringWriter();
-        string[] drain = ["drain", "127.0.0.1", "--within", "2s", "--wait", "--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("secret")];
+        string[] drain =
+            ["drain", "127.0.0.1", "--within", "2s", "--wait", "--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("secret")];
         Assert.Equal(0, await Tool.RunAsync(drain, said, said));
         Assert.EndsWith("127.0.0.1 is empty.\n", said.ToString(), StringComparison.Ordinal);
     }

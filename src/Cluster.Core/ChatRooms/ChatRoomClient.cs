@@ -34,7 +34,8 @@ internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable
         : throw new ArgumentException($"'{emoji}' is no emoji of 1 to {ChatNames.EmojiMax} UTF-16 code units.", nameof(emoji));
 
     public async Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default) =>
-        [.. (await RoomCalls.Told(host.RoomsOfAsync(ChatNames.User(user)), isQuestion: true, cancel).ConfigureAwait(false) ?? throw StoreAway()).Where(r => RoomKey.KindOf(r.Room) != RoomKind.Conference)];
+        [.. (await RoomCalls.Told(host.RoomsOfAsync(ChatNames.User(user)), isQuestion: true, cancel).ConfigureAwait(false) ?? throw StoreAway())
+            .Where(r => RoomKey.KindOf(r.Room) != RoomKind.Conference)];
 
     public async Task<IReadOnlyList<FoundMessage>> SearchAsync(string user, string text, int limit = 20, CancellationToken cancel = default)
     {
@@ -42,7 +43,8 @@ internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable
         ArgumentOutOfRangeException.ThrowIfGreaterThan(text.Length, RoomSearch.TextCharactersMax, nameof(text));
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 100);
-        return [.. (await RoomCalls.Told(host.SearchAsync(ChatNames.User(user), text, limit), isQuestion: true, cancel).ConfigureAwait(false) ?? throw StoreAway()).Select(f => new FoundMessage(f.Room, RoomEntry.From(f.Item)))];
+        return [.. (await RoomCalls.Told(host.SearchAsync(ChatNames.User(user), text, limit), isQuestion: true, cancel).ConfigureAwait(false) ?? throw StoreAway())
+            .Select(f => new FoundMessage(f.Room, RoomEntry.From(f.Item)))];
     }
 
     public async Task<IReadOnlyList<string>> MembersAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default)
@@ -50,7 +52,8 @@ internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable
         ArgumentNullException.ThrowIfNull(behind);
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 1_000);
-        return [.. (await RoomCalls.Told(host.MembersAsync(KeyOf(room), behind, limit), isQuestion: true, cancel).ConfigureAwait(false) ?? throw StoreAway()).Select(m => m.User)];
+        return [.. (await RoomCalls.Told(host.MembersAsync(KeyOf(room), behind, limit), isQuestion: true, cancel).ConfigureAwait(false)
+            ?? throw StoreAway()).Select(m => m.User)];
     }
 
     public async Task ReadUpToAsync(string room, string user, long seq, CancellationToken cancel = default)

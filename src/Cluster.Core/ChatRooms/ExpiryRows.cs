@@ -23,7 +23,8 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
             WITH RECURSIVE ids(id, number) AS (
                 SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > @after), 1
                 UNION ALL
-                SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > id), number + 1 FROM ids WHERE id IS NOT NULL AND number < {RoomsPerRead})
+                SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > id), number + 1
+                    FROM ids WHERE id IS NOT NULL AND number < {RoomsPerRead})
             SELECT id, j.sequence_number, j.created
             FROM ids LEFT JOIN {_journal} j ON j.ordering = (
                 SELECT ordering FROM {_journal} WHERE persistence_id = id AND NOT (deleted AND manifest = '{ChatRoomWire.Deleted}')

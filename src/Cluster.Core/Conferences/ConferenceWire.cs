@@ -61,7 +61,8 @@ internal static class ConferenceWire
         wire.IsStarted,
         wire.IsLocked,
         wire.HasEnded,
-        [.. wire.People.Select(p => new Person(p.Name, (PersonStanding)p.Standing, p.Since, p.IsHost, p.IsMuted, p.HasHandUp, (MediaKinds)p.Sends, p.IsAttended) { ReadsFrom = p.ReadsFrom })],
+        [.. wire.People.Select(p =>
+            new Person(p.Name, (PersonStanding)p.Standing, p.Since, p.IsHost, p.IsMuted, p.HasHandUp, (MediaKinds)p.Sends, p.IsAttended) { ReadsFrom = p.ReadsFrom })],
         From(wire.Media))
     { IsPinned = wire.IsPinned };
 }

@@ -61,7 +61,8 @@ internal sealed class Doctor(ActorSystem system, NodeLife life, StoreAddress sto
         await using var line = new StoreLine(store);
         try { _ofStore = await line.ReadAsync(db => OfStoreAsync(new StoreExam(db, store))).ConfigureAwait(false); }
         catch (StoreAwayException) { } // The life says so; what was found last stands.
-        ImmutableArray<Finding> ofNode = [.. OfWrites, .. ofRegions, .. settings([.. life.Roster.In.UnionBy([life.Self], l => l.Id)]).Concat(Logged).Select(Finding.OfSettings)];
+        ImmutableArray<Finding> ofNode =
+            [.. OfWrites, .. ofRegions, .. settings([.. life.Roster.In.UnionBy([life.Self], l => l.Id)]).Concat(Logged).Select(Finding.OfSettings)];
         foreach (var news in _ofStore.Concat(ofNode).Except(_found).Where(f => !Logged.Contains(f.Text)))
             log.Found(news.IsFault ? LogLevel.Error : LogLevel.Warning, news.Text);
         _found = [.. _ofStore, .. ofNode];

@@ -114,7 +114,8 @@ internal sealed class ClusterOptionsBinder
             case string when section.Key.ToUpperInvariant() is "HOSTS" or "PREFER" or "ORIGINS":
                 return string.Join(',', text.Split([';', ' '], StringSplitOptions.RemoveEmptyEntries)).Replace(",,", ",", StringComparison.Ordinal);
             case string when SecretFiles.IsSecret(section.Key) && Path.IsPathRooted(text) && File.Exists(text):
-                _warnings.Add($"{section.Path} is the path of a file, and that path itself is used as the value. To use the file's content, give it as {section.Path}File.");
+                _warnings.Add($"{section.Path} is the path of a file, and that path itself is used as the value. " +
+                    $"To use the file's content, give it as {section.Path}File.");
                 return text;
             case var value:
                 return value;

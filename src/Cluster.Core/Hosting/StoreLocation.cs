@@ -29,7 +29,8 @@ internal static partial class StoreLocation
         }
         catch (Exception unread) when (unread is FormatException or RegexMatchTimeoutException)
         {
-            return $"Cluster:Store:Postgres: the connection string cannot be read: {(unread is FormatException ? unread.Message : "it is too long")}. Give {Form}";
+            return $"Cluster:Store:Postgres: the connection string cannot be read: " +
+                $"{(unread is FormatException ? unread.Message : "it is too long")}. Give {Form}";
         }
     }
 

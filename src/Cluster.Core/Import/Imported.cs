@@ -69,7 +69,8 @@ internal sealed class Imported
     {
         if (Hosts.Count == 0) return;
         var host = names.Select(name => ImportedHost.Find(Hosts, name)).FirstOrDefault(h => h is not null) ?? throw new ClusterStartException(
-            $"This node, '{names[0]}', is none of the imported hosts: {string.Join(", ", Hosts.Select(h => h.Called))}. Set Cluster:Node:Name to one of them, or add it to the file.");
+            $"This node, '{names[0]}', is none of the imported hosts: {string.Join(", ", Hosts.Select(h => h.Called))}. " +
+            "Set Cluster:Node:Name to one of them, or add it to the file.");
         Settings["Cluster:Node:Name"] = host.Name;
         foreach (var (key, value) in Hosts.Where(h => h.Name == host.Name).SelectMany(h => h.Own)) Settings[$"Cluster:{key}"] = value;
     }

@@ -72,7 +72,8 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
         if (emptyBy is not null && !(await ReadAsync(db).ConfigureAwait(false)).HasTakerBeside(life)) return false;
         await db.RunAsync(
             $"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Lives} WHERE state = 'In')", ("life", life)).ConfigureAwait(false);
-        if (emptyBy is { } by) await db.RunAsync($"INSERT INTO {Drains} SELECT id, @by FROM {Lives} WHERE id = @life AND state = 'In'", ("by", by.ToUnixTimeMilliseconds()), ("life", life)).ConfigureAwait(false);
+        if (emptyBy is { } by) await db.RunAsync($"INSERT INTO {Drains} SELECT id, @by FROM {Lives} WHERE id = @life AND state = 'In'",
+            ("by", by.ToUnixTimeMilliseconds()), ("life", life)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
@@ -118,7 +119,8 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
         if (!await IsStillAsync(db, mustBeIn: false).ConfigureAwait(false)) return false;
-        if (await db.RunAsync($"UPDATE {Lives} SET state = 'Founding', cluster = @cluster WHERE id = @id AND NOT EXISTS (SELECT 1 FROM {Lives} WHERE state IN ('In', 'Founding'))",
+        if (await db.RunAsync($"UPDATE {Lives} SET state = 'Founding', cluster = @cluster " +
+            $"WHERE id = @id AND NOT EXISTS (SELECT 1 FROM {Lives} WHERE state IN ('In', 'Founding'))",
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0) return false;
         await db.RunAsync($"UPDATE {Cluster} SET id = @cluster, settings = @settings, secret_mark = @mark",
             ("cluster", cluster), ("settings", settings), ("mark", secretMark)).ConfigureAwait(false);
@@ -131,7 +133,8 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     public Task<bool> EnterAsync(string cluster, string secretMark) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        if (await db.RunAsync($"UPDATE {Lives} SET state = 'In', cluster = @cluster, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state IN ('Starting', 'Founding') AND @cluster = (SELECT id FROM {Cluster})",
+        if (await db.RunAsync($"UPDATE {Lives} SET state = 'In', cluster = @cluster, place = (SELECT next_place FROM {Cluster}) " +
+            $"WHERE id = @id AND state IN ('Starting', 'Founding') AND @cluster = (SELECT id FROM {Cluster})",
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0)
             return (await ReadAsync(db).ConfigureAwait(false)).Find(Self.Id) is { State: LifeState.In } entered && entered.Cluster == cluster;
         await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1, secret_mark = @mark", ("mark", secretMark)).ConfigureAwait(false);

@@ -149,7 +149,8 @@ internal static class StorePreparation
                 false) is var version and > NodeSchema.Version)
             {
                 throw new ClusterStartException(
-                    $"{place} has schema version {version}; this build knows up to {NodeSchema.Version}. Start the newer release that wrote it, or name another store.");
+                    $"{place} has schema version {version}; this build knows up to {NodeSchema.Version}. " +
+                    "Start the newer release that wrote it, or name another store.");
             }
         }
         else if (store.IsPostgres && !await new FormerStore(store, db).IsThereAsync().ConfigureAwait(false))

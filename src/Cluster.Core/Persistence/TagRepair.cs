@@ -24,6 +24,7 @@ internal static class TagRepair
             """;
 
         string OrderingOf(string tag) =>
-            $"(SELECT j.ordering FROM {store.Table(JournalSchema.Journal)} j WHERE j.persistence_id = {tag}.persistence_id AND j.sequence_number = {tag}.sequence_nr)";
+            $"(SELECT j.ordering FROM {store.Table(JournalSchema.Journal)} j " +
+            $"WHERE j.persistence_id = {tag}.persistence_id AND j.sequence_number = {tag}.sequence_nr)";
     }
 }

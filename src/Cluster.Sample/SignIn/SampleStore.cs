@@ -11,7 +11,8 @@ internal sealed class SampleStore(StoreAddress store)
     [
         new("sample", 1, _ =>
         [
-            "CREATE TABLE IF NOT EXISTS sample_account(name TEXT PRIMARY KEY, skeleton TEXT NOT NULL UNIQUE, password TEXT, subject TEXT UNIQUE, is_admin INTEGER NOT NULL)",
+            "CREATE TABLE IF NOT EXISTS sample_account" +
+            "(name TEXT PRIMARY KEY, skeleton TEXT NOT NULL UNIQUE, password TEXT, subject TEXT UNIQUE, is_admin INTEGER NOT NULL)",
             "CREATE TABLE IF NOT EXISTS sample_first_admin(one INTEGER PRIMARY KEY, code TEXT NOT NULL)", // One row; its code is empty once it was used.
             "CREATE TABLE IF NOT EXISTS sample_key(number BIGINT PRIMARY KEY, data TEXT NOT NULL)",
         ]),

@@ -51,7 +51,8 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         db.Begin();
         NoteCredential(db, name, since: 0, time.GetUtcNow());
         db.Run(
-            "INSERT INTO sample_session SELECT @id, name, credential, @expires FROM sample_credential WHERE name = @name AND since < @issued ON CONFLICT DO NOTHING",
+            "INSERT INTO sample_session SELECT @id, name, credential, @expires FROM sample_credential " +
+            "WHERE name = @name AND since < @issued ON CONFLICT DO NOTHING",
             ("id", id), ("name", name), ("issued", issued.ToUnixTimeSeconds()), ("expires", (issued + Lifetime).ToUnixTimeSeconds()));
         db.Commit();
     }

@@ -14,6 +14,7 @@ internal static partial class SignInLog
     [LoggerMessage(4, LogLevel.Debug, "A cookie's session could not be checked: {Reason}")]
     public static partial void SessionUnchecked(this ILogger log, string reason);
 
-    [LoggerMessage(5, LogLevel.Warning, "{Provider} sent no claim '{Claim}' for {User}, so SignIn:Oidc:Admin makes no admin. If the provider sends it only for a certain scope, add that to SignIn:Oidc:Scopes.")]
+    [LoggerMessage(5, LogLevel.Warning, "{Provider} sent no claim '{Claim}' for {User}, so SignIn:Oidc:Admin makes no admin. " +
+        "If the provider sends it only for a certain scope, add that to SignIn:Oidc:Scopes.")]
     public static partial void NoAdminClaim(this ILogger log, string provider, string claim, string user);
 }

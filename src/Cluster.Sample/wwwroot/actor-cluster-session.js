@@ -78,7 +78,8 @@ class HostList {
 
 /**
  * One client's side of the protocol. Every input takes `effects`, an array, and appends what is to be done, in order: {send},
- * {complete, answer}, {reset}, {deliver: {room, items}}, {skip: {room, after}}, {rewind: {room, after}}, {endRoom}, {typing: {room, user}}, {roomsChanged}, {people}, {tell},
+ * {complete, answer}, {reset}, {deliver: {room, items}}, {skip: {room, after}}, {rewind: {room, after}},
+ * {endRoom}, {typing: {room, user}}, {roomsChanged}, {people}, {tell},
  * {timer, afterMs}, {disconnect}, {giveUp}. A connection's life is nextHost, opened, received…, lost, with a tick each second; an attempt
  * that fails skips the middle.
  */

@@ -67,7 +67,8 @@ public sealed class StoreLocationTests
         for (var round = 0; round < 3_000; round++)
         {
             var at = random.Next(right.Length);
-            var options = new StoreOptions { Postgres = right.Remove(at, random.Next(2)).Insert(at, random.Next(3) == 0 ? "" : $"{Slips[random.Next(Slips.Length)]}") };
+            var options =
+                new StoreOptions { Postgres = right.Remove(at, random.Next(2)).Insert(at, random.Next(3) == 0 ? "" : $"{Slips[random.Next(Slips.Length)]}") };
             var shown = StoreLocation.Fault(options) ?? StoreLocation.Describe(StoreLocation.Of(options));
             Assert.False(shown.Contains("S3cr3tPw", StringComparison.OrdinalIgnoreCase), $"{options.Postgres} gives: {shown}");
         }

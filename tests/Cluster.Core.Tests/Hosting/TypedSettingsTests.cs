@@ -27,7 +27,8 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
     public void A_number_may_be_grouped_and_a_list_may_be_an_array()
     {
         var options = Read("""
-            {"Limits":{"Connections":"20,000"},"Retention":{"JournalAge":"365 days"},"Hosts":["node1","node2"],"Origins":["https://a.example","https://b.example"],
+            {"Limits":{"Connections":"20,000"},"Retention":{"JournalAge":"365 days"},"Hosts":["node1","node2"],
+                "Origins":["https://a.example","https://b.example"],
              "Notify":{"Mail":{"To":["ann@example.com","bob@example.com"],"Server":"127.0.0.1"} } }
             """);
         Assert.Equal(

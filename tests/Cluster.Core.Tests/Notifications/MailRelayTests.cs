@@ -24,7 +24,8 @@ public sealed class MailRelayTests(ITestOutputHelper output)
             {
                 var root = Path.Combine(Directory.CreateDirectory(options.Data).FullName, "root.pem");
                 File.WriteAllText(root, (isItsAuthority ? authority : stranger).ExportCertificatePem());
-                options.Notify = new() { Gather = TimeSpan.FromSeconds(0.2), Mail = { To = "ops@example.com", Server = inbox.MailServer, Events = "in", RootCertificate = root } };
+                options.Notify =
+                    new() { Gather = TimeSpan.FromSeconds(0.2), Mail = { To = "ops@example.com", Server = inbox.MailServer, Events = "in", RootCertificate = root } };
             },
         };
 

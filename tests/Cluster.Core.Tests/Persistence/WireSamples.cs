@@ -25,7 +25,8 @@ internal static class WireSamples
 
     private static readonly ConferenceState s_state = new(
         "ann", s_plan, true, true, true,
-        [.. Each<PersonStanding>("None Here Waiting Welcome Removed").Select(standing => new Person("bob", standing, 8, true, true, true, MediaKinds.Camera, true))],
+        [.. Each<PersonStanding>("None Here Waiting Welcome Removed")
+            .Select(standing => new Person("bob", standing, 8, true, true, true, MediaKinds.Camera, true))],
         s_place)
     {
         IsPinned = true,

@@ -36,7 +36,8 @@ public sealed class ClaimedCursorTests
         await using var node = await TestNode.StartAsync();
         await using var lea = await RawClient.GreetAsync(node.Url, "lea");
         await using var first = await RawClient.GreetAsync(node.Url, "max");
-        await lea.AskAsync(1, $"\"cmd\":\"schedule\",{Board},{plan.Replace("TOMORROW", $"{DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds()}", StringComparison.Ordinal)}");
+        await lea.AskAsync(1,
+            $"\"cmd\":\"schedule\",{Board},{plan.Replace("TOMORROW", $"{DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds()}", StringComparison.Ordinal)}");
         await lea.AskAsync(2, $"\"cmd\":\"join\",{Board}");
         Assert.Equal("Waiting", (string?)(await first.AskAsync(1, $"\"cmd\":\"join\",{Board}"))["code"]);
         Assert.Equal("ok", (string?)(await lea.AskAsync(3, $"\"cmd\":\"say\",{Board},\"text\":\"not for the lobby\""))["op"]);

@@ -17,7 +17,8 @@ internal static class FaultKinds
     public const string Release = "release";
     public const string DiskFull = "disk-full";
 
-    public static readonly string[] ByDrop = ["links-drop", "links-one-way", "pair-drop", "links-flap", "store-drop", "store-replies-drop", "clients-drop", "strand", "isolate", "partition",
+    public static readonly string[] ByDrop = ["links-drop", "links-one-way", "pair-drop", "links-flap", "store-drop", "store-replies-drop",
+        "clients-drop", "strand", "isolate", "partition",
         "silent-first-host"];
     public static readonly string[] ByReset = ["links-reset", "store-reset", "clients-reset"];
     public static readonly string[] ByChance = ["links-loss", "links-loss-one-way", "store-loss", "loss"];

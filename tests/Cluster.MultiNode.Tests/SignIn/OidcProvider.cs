@@ -27,8 +27,10 @@ internal sealed class OidcProvider : IAsyncDisposable
         builder.Logging.ClearProviders();
         _app = builder.Build();
         _app.MapGet("/.well-known/openid-configuration", context => context.Response.WriteAsync($$"""
-            {"issuer":"{{Url}}","scopes_supported":["openid","profile","groups"],{{(RefusesPushes ? $"\"pushed_authorization_request_endpoint\":\"{Url}/push\"," : "")}}
-            "authorization_endpoint":"{{Url}}/authorize","token_endpoint":"{{Url}}/token","jwks_uri":"{{Url}}/keys","response_types_supported":["code"],"subject_types_supported":["public"],"id_token_signing_alg_values_supported":["RS256"]}
+            {"issuer":"{{Url}}","scopes_supported":["openid","profile","groups"],
+                {{(RefusesPushes ? $"\"pushed_authorization_request_endpoint\":\"{Url}/push\"," : "")}}
+            "authorization_endpoint":"{{Url}}/authorize","token_endpoint":"{{Url}}/token","jwks_uri":"{{Url}}/keys",
+                "response_types_supported":["code"],"subject_types_supported":["public"],"id_token_signing_alg_values_supported":["RS256"]}
             """));
         _app.MapGet("/keys", context =>
         {
