@@ -1,8 +1,9 @@
+using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
-using ActorCluster.Persistence;
 using ActorCluster.Presence;
+using ActorCluster.Storage;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

@@ -3,9 +3,9 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorCluster.Admin;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
-using ActorCluster.Import;
-using ActorCluster.Operating;
 
 namespace ActorCluster.Cli;
 

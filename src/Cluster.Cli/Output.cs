@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using ActorCluster.Events;
+using ActorCluster.Common;
 using Spectre.Console;
 
 namespace ActorCluster.Cli;

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Data;
-using ActorCluster.Diagnosis;
+using ActorCluster.Common;
+using ActorCluster.Diagnostics;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Cli;
@@ -31,10 +31,10 @@ internal static class StoreOption
             var connection = session.Connection;
             await using var moment = connection is SqliteConnection file ? file.BeginTransaction(deferred: true) : connection.BeginTransaction(IsolationLevel.RepeatableRead);
             var db = new StoreSession(connection, moment);
-            var tables = await new StoreExam(db, store).TablesAsync().ConfigureAwait(false);
+            var tables = await new StoreChecks(db, store).TablesAsync().ConfigureAwait(false);
             return tables.Overlaps(["ac_cluster", "ac_lease"]) ? await read(new StoreView(db, store, tables)).ConfigureAwait(false) : throw new FormerStoreException();
         }
-        catch (Exception cause) when (StoreAwayException.IsCause(cause))
+        catch (Exception cause) when (StoreUnavailableException.IsCause(cause))
         {
             throw new RefusalException($"{StoreLocation.Describe(store)} cannot be read: {cause.Message}", cause);
         }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorCluster.Diagnosis;
-using ActorCluster.Persistence;
+using ActorCluster.Diagnostics;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Cli;
 

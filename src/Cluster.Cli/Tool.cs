@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using System.Reflection;
 using System.Text.Json.Nodes;
 using ActorCluster.Cli.Verbs;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 
 namespace ActorCluster.Cli;

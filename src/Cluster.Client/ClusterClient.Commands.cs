@@ -120,7 +120,7 @@ public sealed partial class ClusterClient
 
     /// <summary>Changes a room, or what somebody may do in it.</summary>
     /// <param name="room">The room.</param>
-    /// <param name="act">Such as <c>invite</c>, <c>ban</c> or <c>title</c> (docs/client-protocol.md, "Who may what").</param>
+    /// <param name="act">Such as <c>invite</c>, <c>ban</c> or <c>title</c> (docs/client-protocol.md, "Permissions").</param>
     /// <param name="whom">To whom; null where it concerns the room.</param>
     /// <param name="text">The new title or topic; null in all other acts.</param>
     /// <param name="cancel">Stops the waiting only.</param>

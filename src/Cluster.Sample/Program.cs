@@ -1,3 +1,4 @@
+using ActorCluster.Common;
 using ActorCluster.Gateway;
 using ActorCluster.Hosting;
 using ActorCluster.Sample;

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Controller;
 using ActorCluster.Hosting;
 using Akka.Actor;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Claims;
+using ActorCluster.Admin;
 using ActorCluster.Hosting;
 using Akka.Hosting;
 using Microsoft.AspNetCore.Authentication;

@@ -1,4 +1,4 @@
-using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
 [assembly: AssemblyFixture(typeof(ActorCluster.Gateway.Tests.SharedNode))]
 

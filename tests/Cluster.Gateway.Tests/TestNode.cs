@@ -1,7 +1,8 @@
 using System.Security.Claims;
-using ActorCluster.ChatRooms;
+using ActorCluster.Admin;
+using ActorCluster.Commands;
 using ActorCluster.Gateway.Tests.Hosts;
-using ActorCluster.Hosting;
+using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;

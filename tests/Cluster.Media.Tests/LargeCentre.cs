@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using ActorCluster.Admin;
 using ActorCluster.Gateway;
-using ActorCluster.Operating;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
+using ActorCluster.Admin;
 using ActorCluster.Cli;
 using ActorCluster.Client;
 using ActorCluster.MultiNode.Tests.Nodes;
-using ActorCluster.Operating;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Npgsql;
 
 namespace ActorCluster.Tests.Shared;

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorCluster.Backups;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using ActorCluster.Hosting;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorCluster.Bench.Yardsticks;
 using ActorCluster.ChatRooms;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;

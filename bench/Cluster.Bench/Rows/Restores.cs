@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ActorCluster.Backups;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;

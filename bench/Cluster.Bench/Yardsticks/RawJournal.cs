@@ -1,7 +1,8 @@
 using System.Data.Common;
 using System.Diagnostics;
-using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
@@ -34,8 +35,8 @@ internal sealed class RawJournal : IDisposable
         var columns = "(persistence_id, sequence_number, deleted, created, identifier, manifest, message)";
         _insert = _db.CreateCommand();
         _insert.CommandText = store.IsPostgres
-            ? $"INSERT INTO {store.Table(JournalSchema.Journal)}{columns} SELECT id, seq, false, $3, {WireSerializer.Number}, '{ChatRoomWire.Message}', message FROM unnest($1, $2, $4) r(id, seq, message)"
-            : $"INSERT INTO {JournalSchema.Journal}{columns} VALUES(@id, @seq, 0, @created, {WireSerializer.Number}, '{ChatRoomWire.Message}', @message)";
+            ? $"INSERT INTO {store.Table(JournalSchema.Journal)}{columns} SELECT id, seq, false, $3, {WireSerializer.Number}, '{RoomWire.Message}', message FROM unnest($1, $2, $4) r(id, seq, message)"
+            : $"INSERT INTO {JournalSchema.Journal}{columns} VALUES(@id, @seq, 0, @created, {WireSerializer.Number}, '{RoomWire.Message}', @message)";
     }
 
     /// <summary>Inserts for a while.</summary>

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using ActorCluster.ChatRooms.Wire;
+using ActorCluster.Rooms.Wire;
 using ActorCluster.Demo.Histories;
 using Google.Protobuf;
 using Microsoft.Data.Sqlite;

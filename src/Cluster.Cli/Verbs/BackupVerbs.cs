@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using ActorCluster.Admin;
 using ActorCluster.Backups;
-using ActorCluster.Nodes;
-using ActorCluster.Operating;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Cli.Verbs;
 
@@ -57,7 +57,7 @@ internal static class BackupVerbs
     {
         await using var line = new StoreLine(StoreOption.AddressOf(given));
         try { await line.TransactAsync(db => new AuditTable(line.Store, db).WriteAsync(Guid.CreateVersion7(), $"tool of {NodeCall.Who}", "the store", what, "done.")).ConfigureAwait(false); }
-        catch (StoreAwayException away) { return away.Message; }
+        catch (StoreUnavailableException away) { return away.Message; }
         return null;
     }
 
@@ -80,7 +80,7 @@ internal static class BackupVerbs
         verb.SetAction(async (given, _) =>
         {
             try { return await run(given).ConfigureAwait(false); }
-            catch (Exception cause) when (cause is BackupException || StoreAwayException.IsCause(cause)) { throw new RefusalException($"{verb.Name}: {cause.Message}"); }
+            catch (Exception cause) when (cause is BackupException || StoreUnavailableException.IsCause(cause)) { throw new RefusalException($"{verb.Name}: {cause.Message}"); }
         });
         return verb;
     }

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 
 namespace ActorCluster.Cli.Verbs;
 

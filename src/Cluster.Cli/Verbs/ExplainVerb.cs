@@ -4,6 +4,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Cli.Verbs;
 

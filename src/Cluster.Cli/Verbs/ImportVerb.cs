@@ -1,9 +1,10 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using ActorCluster.Downing;
+using ActorCluster.Admin;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 using ActorCluster.Import;
-using ActorCluster.Operating;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Cli.Verbs;
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Cli.Verbs;
 

@@ -1,8 +1,7 @@
 using System.CommandLine;
-using ActorCluster.Nodes;
-using ActorCluster.Operating;
-using ActorCluster.Persistence;
-using ActorCluster.Settings;
+using ActorCluster.Admin;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Cli.Verbs;
 
@@ -53,7 +52,7 @@ internal static class SettingsVerb
                 return changed;
             }).ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is ArgumentException or StoreAwayException)
+        catch (Exception cause) when (cause is ArgumentException or StoreUnavailableException)
         {
             throw new RefusalException(cause.Message);
         }

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using ActorCluster.Hosting;
 using ActorCluster.Leases;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Cli.Verbs;
 
@@ -19,7 +19,7 @@ internal static class StatusVerb
         foreach (var member in members.Select(m => m!.AsObject()))
         {
             // After the end of all nodes nobody is left to write that down.
-            if ((string?)member["status"] != "down" && !await Nodes.LifeSigns.HoldsLockAsync(store.Db, store.Address, (long)member["id"]!).ConfigureAwait(false))
+            if ((string?)member["status"] != "down" && !await Membership.LifeSigns.HoldsLockAsync(store.Db, store.Address, (long)member["id"]!).ConfigureAwait(false))
                 (member["status"], member["downReason"]) = ("gone", "its process has ended, or has lost the store");
             if ((string?)member["status"] == "up") running.Add((long)member["id"]!);
             member.Remove("id");

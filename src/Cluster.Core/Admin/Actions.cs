@@ -1,14 +1,15 @@
-using ActorCluster.ChatRooms;
+using ActorCluster.Chat;
 using ActorCluster.Conferences;
 using ActorCluster.Controller;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using ActorCluster.Placement;
+using ActorCluster.Rooms;
 using ActorCluster.Settings;
-using Deed = (string What, System.Func<System.Threading.Tasks.Task<ActorCluster.Operating.Outcome>> Act);
+using Deed = (string What, System.Func<System.Threading.Tasks.Task<ActorCluster.Admin.Outcome>> Act);
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>What operators can do, by name.</summary>
 internal sealed class Actions(ClusterNode node, IDrains drains, IControllers controllers, IJobs jobs, IMediaRooms places)
@@ -131,7 +132,7 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
     {
         var all = 0;
         for (var some = CancelledAtOnce; some == CancelledAtOnce; all += some)
-            some = await node.Duties.Desk.TransactAsync(db => new JobLedger(node.Store, db).CancelAsync(kind, CancelledAtOnce)).ConfigureAwait(false);
+            some = await node.Duties.Desk.TransactAsync(db => new JobTable(node.Store, db).CancelAsync(kind, CancelledAtOnce)).ConfigureAwait(false);
         return new(all > 0, $"{all} jobs that waited are cancelled.");
     }
 

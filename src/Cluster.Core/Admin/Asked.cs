@@ -1,7 +1,7 @@
 using System.Globalization;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>The arguments of a view or an action, as people typed them. Whatever cannot be read throws an <see cref="ArgumentException"/> that says why.</summary>
 internal sealed record Asked(IReadOnlyDictionary<string, string?> Values)

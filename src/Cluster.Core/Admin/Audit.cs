@@ -1,15 +1,14 @@
-using ActorCluster.Events;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>Writes an action down before it is done, and its outcome after; in the store and in the log.</summary>
 internal sealed partial class Audit(ClusterNode node, ILogger<Audit> log)
 {
-    /// <exception cref="StoreAwayException">It could not be written down, and was not begun; or the action found the store away.</exception>
+    /// <exception cref="StoreUnavailableException">It could not be written down, and was not begun; or the action found the store away.</exception>
     public async Task<T> RunAsync<T>(string who, string what, Func<Task<T>> act, Func<T, Outcome> outcomeOf)
     {
         var (id, said) = (Guid.CreateVersion7(), "begun");
@@ -30,7 +29,7 @@ internal sealed partial class Audit(ClusterNode node, ILogger<Audit> log)
         finally
         {
             Acted(log, OneLine.Of(who), OneLine.Of(what), OneLine.Of(said));
-            node.Duties.Chronicle.Note(WriteAsync);
+            node.Duties.EventWriter.Note(WriteAsync);
         }
 
         Task WriteAsync(StoreSession db) => new AuditTable(node.Store, db).WriteAsync(id, who, node.Options.Node.Name, what, said);

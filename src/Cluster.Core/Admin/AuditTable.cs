@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using ActorCluster.Events;
-using ActorCluster.Persistence;
+using ActorCluster.Common;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>The newest actions of operators: who, what, through which node, and what came of it.</summary>
 internal sealed class AuditTable(StoreAddress store, StoreSession db)

@@ -1,12 +1,13 @@
 using System.Collections.Immutable;
-using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Controller;
 using ActorCluster.Diagnosis;
-using ActorCluster.Downing;
-using ActorCluster.Nodes;
+using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Settings;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Admin;
 
 /// <summary>The node as its gateway and its operators see it.</summary>
 internal sealed class GatewayNode(ClusterNode node, IControllers controllers) : IGatewayNode
@@ -48,7 +49,7 @@ internal sealed class GatewayNode(ClusterNode node, IControllers controllers) : 
 
     public bool IsStranded => node.Life?.IsStranded == true;
 
-    private ImmutableArray<Finding> Findings => node.Doctor?.Findings ?? [];
+    private ImmutableArray<Finding> Findings => node.NodeDiagnostics?.Findings ?? [];
 
     private LiveSettings Live => node.Life?.Roster.Live ?? LiveSettings.First;
 

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
+using ActorCluster.Hosting;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Admin;
 
-/// <summary>What the gateway needs to know of its node, beside the rooms (<see cref="ChatRooms.IChatHost"/>). Thread-safe; no call blocks.</summary>
+/// <summary>What the gateway needs to know of its node, beside the rooms (<see cref="Commands.IChatHost"/>). Thread-safe; no call blocks.</summary>
 internal interface IGatewayNode
 {
     /// <summary>Name of this node.</summary>

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>What became of an action.</summary>
 /// <param name="Done">It was done.</param>
@@ -8,7 +8,7 @@ namespace ActorCluster.Operating;
 internal sealed record Outcome(bool Done, string Reason);
 
 /// <summary>The cluster as tool and control centre see and change it. Thread-safe.</summary>
-/// <remarks>Calls throw <see cref="ArgumentException"/> for what cannot be asked, and <see cref="Nodes.StoreAwayException"/>.</remarks>
+/// <remarks>Calls throw <see cref="ArgumentException"/> for what cannot be asked, and <see cref="Storage.StoreUnavailableException"/>.</remarks>
 internal interface IOperator
 {
     /// <summary>To which the tool's tokens are bound; empty before the store was read.</summary>

@@ -1,4 +1,4 @@
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Admin;
 
 /// <summary>Whether clients may be sent to a node.</summary>
 /// <param name="IsReady">They may.</param>

@@ -1,14 +1,15 @@
 using System.Text.Json.Nodes;
-using ActorCluster.Controller;
+using ActorCluster.Controllers;
 using ActorCluster.Diagnosis;
+using ActorCluster.Diagnostics;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
 using ActorCluster.Placement;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>Nodes with what they carry, controllers, and what has moved lately.</summary>
 internal sealed class NodeViews(ClusterNode node, StoreSession db)
@@ -23,7 +24,7 @@ internal sealed class NodeViews(ClusterNode node, StoreSession db)
         var (store, media) = (node.Store, new MediaRoomTable(node.Store, db));
         var shards = (await new HomeTable(store, db, HomeTable.Shard).ReadAsync().ConfigureAwait(false)).Values;
         var seats = await new HomeTable(store, db, HomeTable.Controller).ReadAsync().ConfigureAwait(false);
-        var jobs = (await new JobLedger(store, db).HeldAsync().ConfigureAwait(false)).CountBy(job => job.Life).ToDictionary();
+        var jobs = (await new JobTable(store, db).HeldAsync().ConfigureAwait(false)).CountBy(job => job.Life).ToDictionary();
         var findings = await FindingTable.ByLifeAsync(db, store).ConfigureAwait(false);
         var loads = new PlacementView(
             [.. await media.NodesAsync().ConfigureAwait(false)], await media.RoomsAsync().ConfigureAwait(false), ZoneLinks.Parse("")!, TimeProvider.System.GetUtcNow());
@@ -31,7 +32,7 @@ internal sealed class NodeViews(ClusterNode node, StoreSession db)
         {
             ["nodes"] = Shown.Table(Lives(node), life =>
             {
-                var row = Row(node, life, life.Id == node.Life!.Self.Id ? node.Doctor?.Findings ?? [] : findings[life.Id]);
+                var row = Row(node, life, life.Id == node.Life!.Self.Id ? node.NodeDiagnostics?.Findings ?? [] : findings[life.Id]);
                 var isIn = life.State == LifeState.In;
                 row["shards"] = shards.Count(home => isIn && home.Life == life.Id);
                 row["conferences"] = loads.Rooms.Count(room => isIn && room.Life == life.Id);
@@ -54,7 +55,7 @@ internal sealed class NodeViews(ClusterNode node, StoreSession db)
         var regions = node.Shards!.Latest().Shards.Where(region => region.Node.ToString() == life?.Address).ToList();
         var shards = regions.Sum(region => region.Count);
         var conferences = (await new MediaRoomTable(node.Store, db).RoomsAsync().ConfigureAwait(false)).Count(room => room.Life == life?.Id);
-        var jobs = (await new JobLedger(node.Store, db).HeldAsync().ConfigureAwait(false)).Count(job => job.Life == life?.Id);
+        var jobs = (await new JobTable(node.Store, db).HeldAsync().ConfigureAwait(false)).Count(job => job.Life == life?.Id);
         return new()
         {
             ["drains"] = life?.FreeBy is not null,

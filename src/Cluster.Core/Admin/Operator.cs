@@ -2,9 +2,9 @@ using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary><see cref="IOperator"/> over this node.</summary>
 internal sealed class Operator(ClusterNode node, Actions actions, Audit audit) : IOperator
@@ -19,10 +19,10 @@ internal sealed class Operator(ClusterNode node, Actions actions, Audit audit) :
         var isAll = view is "overview" or "bundle";
         try
         {
-            if ((node.Life is null ? node.WaitsFor ?? "this node starts" : node.Life.StoreFault) is { } fault) throw new StoreAwayException(fault, null);
+            if ((node.Life is null ? node.WaitsFor ?? "this node starts" : node.Life.StoreFault) is { } fault) throw new StoreUnavailableException(fault, null);
             foreach (var part in isAll ? Overview : [view]) Add(await node.Duties.Desk.ReadAsync(db => new Views(node, db, asked).OfAsync(part)).ConfigureAwait(false));
         }
-        catch (StoreAwayException away) when (isAll || view == "nodes")
+        catch (StoreUnavailableException away) when (isAll || view == "nodes")
         {
             Add(new JsonObject { ["storeFault"] = away.Message, ["nodes"] = NodeViews.Remembered(node) }); // It is looked at most when it goes wrong.
         }

@@ -1,7 +1,7 @@
-using ActorCluster.Persistence;
-using ActorCluster.Settings;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>Removes what the database keeps about a node that will not come back.</summary>
 internal static class RetiredNode

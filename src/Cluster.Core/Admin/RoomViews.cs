@@ -1,13 +1,14 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using ActorCluster.ChatRooms;
+using ActorCluster.Chat;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
 using ActorCluster.Placement;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>Where rooms and conferences are, a page at a time; <c>find</c>, <c>node</c> and <c>after</c> choose which.</summary>
 internal sealed class RoomViews(ClusterNode node, StoreSession db, Asked asked, int most)

@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using ActorCluster.Downing;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
-using ActorCluster.Settings;
+using ActorCluster.Membership;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>Values as operators get them.</summary>
 internal static partial class Shown

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>By which the tool shows that it knows <c>Cluster:Secret</c>, without sending it. Good for one cluster and ten minutes.</summary>
 internal sealed class ToolToken(ImmutableArray<string> secrets)

@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
-using ActorCluster.Persistence;
-using ActorCluster.Settings;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Operating;
+namespace ActorCluster.Admin;
 
 /// <summary>What operators can look at, by name.</summary>
 internal sealed class Views(ClusterNode node, StoreSession db, Asked asked)
@@ -20,7 +20,7 @@ internal sealed class Views(ClusterNode node, StoreSession db, Asked asked)
         "load" => await new NodeViews(node, db).LoadAsync(asked.Needed("node")).ConfigureAwait(false),
         "rooms" => await new RoomViews(node, db, asked, _most).RoomsAsync().ConfigureAwait(false),
         "conferences" => await new RoomViews(node, db, asked, _most).ConferencesAsync().ConfigureAwait(false),
-        "jobs" => await JobsAsync(new JobLedger(node.Store, db)).ConfigureAwait(false),
+        "jobs" => await JobsAsync(new JobTable(node.Store, db)).ConfigureAwait(false),
         "events" => await EventsAsync(new EventTable(node.Store, db)).ConfigureAwait(false),
         "settings" => Shown.Settings(await new SettingTable(node.Store, db).ReadAsync().ConfigureAwait(false)),
         "audit" => new() { ["audit"] = await new AuditTable(node.Store, db).NewestAsync(_most).ConfigureAwait(false) },
@@ -35,7 +35,7 @@ internal sealed class Views(ClusterNode node, StoreSession db, Asked asked)
             await events.NewestAsync(_most, ClusterEvent.Kinds).ConfigureAwait(false), e => new() { ["at"] = Shown.Time(e.At), ["kind"] = e.Kind, ["text"] = e.Text }),
     };
 
-    private async Task<JsonObject> JobsAsync(JobLedger ledger)
+    private async Task<JsonObject> JobsAsync(JobTable ledger)
     {
         if (asked["id"].Length > 0)
             return new() { ["jobs"] = Shown.Table([await ledger.FindAsync(asked.Id("id")).ConfigureAwait(false) ?? throw new ArgumentException($"There is no job {asked["id"]}.")], Row) };

@@ -1,6 +1,4 @@
-using ActorCluster.Hosting;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Backups;
 

@@ -1,6 +1,5 @@
 using ActorCluster.Controller;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Backups;
@@ -63,7 +62,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
             Failure = null;
             return TimeSpan.FromMilliseconds(Math.Clamp(wait.TotalMilliseconds, 100, LookEvery.TotalMilliseconds));
         }
-        catch (Exception cause) when (cause is BackupException or OperationCanceledException or StoreAwayException || StoreAwayException.IsCause(cause))
+        catch (Exception cause) when (cause is BackupException or OperationCanceledException or StoreUnavailableException || StoreUnavailableException.IsCause(cause))
         {
             if (stop.IsCancellationRequested) return TimeSpan.Zero;
             Failure = $"No backup can be made in Cluster:Backup:Folder; it is tried every {AfterFailure.TotalMinutes} minutes: {cause.Message}";

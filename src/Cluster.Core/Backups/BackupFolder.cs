@@ -1,5 +1,5 @@
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Backups;
@@ -40,7 +40,7 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
 
     private static string? MountOf(string path)
     {
-        var real = SqliteMeetingPlace.RealPathOf(Path.TrimEndingDirectorySeparator(path)) + Path.DirectorySeparatorChar;
+        var real = SqliteMembershipTable.RealPathOf(Path.TrimEndingDirectorySeparator(path)) + Path.DirectorySeparatorChar;
         return Directory.GetLogicalDrives()
             .Where(mount => real.StartsWith(Path.EndsInDirectorySeparator(mount) ? mount : mount + Path.DirectorySeparatorChar, StringComparison.Ordinal))
             .MaxBy(mount => mount.Length);

@@ -1,7 +1,7 @@
-using ActorCluster.Hosting;
 using ActorCluster.Leases;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Backups;

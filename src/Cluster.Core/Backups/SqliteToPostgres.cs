@@ -1,6 +1,6 @@
 using ActorCluster.Leases;
-using ActorCluster.Nodes;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Npgsql;
 
 namespace ActorCluster.Backups;

@@ -1,6 +1,5 @@
-using ActorCluster.Diagnosis;
-using ActorCluster.Hosting;
-using ActorCluster.Persistence;
+using ActorCluster.Diagnostics;
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Backups;
@@ -25,7 +24,7 @@ internal sealed class WholeStore : IDisposable
 
     public static string Quoted(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
-    public Task<HashSet<string>> TablesAsync() => new StoreExam(Db, Address).TablesAsync();
+    public Task<HashSet<string>> TablesAsync() => new StoreChecks(Db, Address).TablesAsync();
 
     public async Task<string> TextAsync(string sql, params (string Name, object? Value)[] values) => (await Db.ReadAsync(row => row.GetString(0), sql, values).ConfigureAwait(false))[0];
 

@@ -1,4 +1,7 @@
-namespace ActorCluster.ChatRooms;
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Chat;
 
 /// <summary>A chat room: who is in it, who may do what, and what its commands do. Knows no engine, no clock and no store.</summary>
 /// <remarks>Not thread-safe. The room's log is its journal; the state holds only what decisions need. Title and topic are nobody's condition, so they stand in the store alone.</remarks>

@@ -1,8 +1,9 @@
-using ActorCluster.Shards;
+using ActorCluster.Rooms;
+using ActorCluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Chat;
 
 /// <summary>The chat rooms of a cluster, as sharded actors.</summary>
 internal static class ChatRoomRegion
@@ -18,13 +19,13 @@ internal static class ChatRoomRegion
     public static string ShardOf(string room) => Extractor.ShardId(room, null);
 
     /// <summary>Starts this node's region, or its proxy where the node has not the role. Call it once the node is a member.</summary>
-    public static Task<IActorRef> StartAsync(ActorSystem system, ChatRoomSettings settings, RoomJournal journal, IShardAllocationStrategy? placement = null, Action<string>? notice = null, TimeProvider? time = null)
+    public static Task<IActorRef> StartAsync(ActorSystem system, RoomSettings settings, RoomJournal journal, IShardAllocationStrategy? placement = null, Action<string>? notice = null, TimeProvider? time = null)
     {
         var retention = new RoomRetention(settings.JournalAge, settings.JournalRows);
         return ShardRegions.StartAsync(
             system,
             TypeName,
-            room => Props.Create<ChatRoomActor>(room, journal, retention, time ?? TimeProvider.System, notice ?? (static _ => { })), // An expression would be compiled for each room.
+            room => Props.Create<RoomActor>(room, journal, retention, time ?? TimeProvider.System, notice ?? (static _ => { })), // An expression would be compiled for each room.
             Extractor,
             settings.Role,
             settings.PassivateAfter,

@@ -1,15 +1,18 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Data.Common;
+using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
+using ActorCluster.Common;
 using ActorCluster.Conferences;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
-using ActorCluster.Telemetry;
+using ActorCluster.Rooms;
 using Akka.Actor;
 using Akka.Cluster;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Commands;
 
 /// <summary>Rooms, conferences and presence as this node reaches them: sends, repeats what is not answered, and hands on what it is told.</summary>
 /// <remarks>It may be asked before its node is in: calls wait then, for as long as for any answer.</remarks>
@@ -18,7 +21,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50);
 
     private readonly INodeView _node;
-    private readonly ChatRoomSettings _settings;
+    private readonly RoomSettings _settings;
     private readonly RoomJournal _journal;
     private readonly TimeProvider _time;
     private readonly CallTable _calls;
@@ -30,7 +33,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     private volatile Life? _life;
     private int _ticking;
 
-    public ChatHost(INodeView node, ChatRoomSettings settings, RoomJournal journal, TimeProvider? time = null)
+    public ChatHost(INodeView node, RoomSettings settings, RoomJournal journal, TimeProvider? time = null)
     {
         (_node, _settings, _journal, _time) = (node, settings, journal, time ?? TimeProvider.System);
         _calls = new CallTable(settings.CallsPerRoomMax, settings.CallsMax);

@@ -1,7 +1,8 @@
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 using Akka.Actor;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Commands;
 
 /// <summary>Where a node hears from rooms and buckets of users; all that it does is in <see cref="ChatHost"/>.</summary>
 internal sealed class ChatHostActor(ChatHost host) : UntypedActor

@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Commands;
 
 /// <summary><see cref="IChatRooms"/> over this node's host.</summary>
 internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable

@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
-using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
+using ActorCluster.Rooms;
+using ActorCluster.Sessions;
 using Akka.Actor;
 
-namespace ActorCluster.Sessions;
+namespace ActorCluster.Commands;
 
 /// <summary>Asks each member, again and again, until it has confirmed or is no member any more.</summary>
 internal sealed class ClientSessions(ClusterNode node) : IClientSessions

@@ -1,7 +1,9 @@
 using System.Runtime.CompilerServices;
 using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Conferences;
+namespace ActorCluster.Commands;
 
 /// <summary><see cref="IConferences"/> over this node's host.</summary>
 internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposable

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
-using ActorCluster.Persistence;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Commands;
 
 /// <summary>What gateway and relays need of whatever runs the rooms and knows who is online. Thread-safe; no call blocks.</summary>
 internal interface IChatHost

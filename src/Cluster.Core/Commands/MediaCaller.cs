@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
-using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
 using ActorCluster.Hosting;
 using ActorCluster.Media;
+using ActorCluster.Rooms;
 using Akka.Actor;
 
-namespace ActorCluster.Conferences;
+namespace ActorCluster.Commands;
 
 /// <summary>Carries what people ask of media servers to the node over which their conference goes. Thread-safe.</summary>
 internal interface IMediaCalls

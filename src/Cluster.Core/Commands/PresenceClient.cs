@@ -1,6 +1,7 @@
-using ActorCluster.ChatRooms;
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Presence;
+namespace ActorCluster.Commands;
 
 /// <summary><see cref="IPresence"/> over this node's host.</summary>
 internal sealed class PresenceClient(IChatHost host) : IPresence

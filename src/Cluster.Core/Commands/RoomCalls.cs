@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Commands;
 
 /// <summary>How programs call rooms and follow them, over this node's host.</summary>
 internal sealed class RoomCalls(IChatHost host) : IDisposable

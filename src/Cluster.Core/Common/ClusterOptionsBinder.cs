@@ -1,9 +1,10 @@
 using System.Collections;
 using System.Collections.Immutable;
 using System.Reflection;
+using ActorCluster.Hosting;
 using Microsoft.Extensions.Configuration;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Puts a configuration section into the options and notes every key that is unknown and every value that cannot be read.</summary>
 /// <remarks>The framework's binder throws at the first of them and names neither the whole key nor what would be right.</remarks>

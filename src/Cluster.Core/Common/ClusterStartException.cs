@@ -1,3 +1,5 @@
+using ActorCluster.Common;
+
 namespace ActorCluster.Hosting;
 
 /// <summary>A node may not start. The message is one line, or one for each fault, that names the thing, the value and the mend.</summary>

@@ -1,4 +1,4 @@
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Exit codes of a node's process.</summary>
 internal static class ExitCodes

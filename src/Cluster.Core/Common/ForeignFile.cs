@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using ActorCluster.Events;
 using ActorCluster.Hosting;
+using ActorCluster.Import;
 
-namespace ActorCluster.Import;
+namespace ActorCluster.Common;
 
 /// <summary>A file's text, however it was saved. The bytes decide: editors change the encoding and leave a declaration as it is.</summary>
 internal sealed partial record ForeignFile(string Path, string Text)

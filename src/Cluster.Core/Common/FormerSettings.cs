@@ -1,4 +1,4 @@
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Keys that the former engine took and that mean nothing here. They stay allowed, since programs and service files have them.</summary>
 internal static class FormerSettings

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>A hosted service that acts only before or after the others.</summary>
 internal abstract class HostLifecycle : IHostedLifecycleService

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Addresses that mean something in a local network alone.</summary>
 internal static class LanAddress

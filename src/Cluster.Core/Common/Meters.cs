@@ -1,7 +1,7 @@
 using System.Diagnostics.Metrics;
 using ActorCluster.Jobs;
 
-namespace ActorCluster.Telemetry;
+namespace ActorCluster.Common;
 
 /// <summary>The instruments of one life of a node.</summary>
 internal sealed class Meters : IDisposable

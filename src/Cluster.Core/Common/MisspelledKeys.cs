@@ -1,6 +1,7 @@
+using ActorCluster.Hosting;
 using Microsoft.Extensions.Configuration;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Finds settings that never reach their section, because their levels are separated in a way that .NET does not read.</summary>
 internal static class MisspelledKeys

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>The address that other nodes dial.</summary>
 internal readonly record struct NodeLink(string Host, int Port)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace ActorCluster.Events;
+namespace ActorCluster.Common;
 
 /// <summary>Foreign text as any store, log, mail and terminal takes it.</summary>
 internal static class OneLine

@@ -1,7 +1,7 @@
 using System.Collections;
 using System.Globalization;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Options as the keys and values that would give them.</summary>
 internal static class OptionValues

@@ -1,4 +1,4 @@
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Names of nodes, controllers, jobs and the like: they stand in keys, URLs and logs as they are.</summary>
 internal static class PlainName

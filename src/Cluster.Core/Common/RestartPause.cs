@@ -1,4 +1,4 @@
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>How long to wait before something that ended by itself begins again: longer each time, unless it ran for a while.</summary>
 /// <param name="first">The first pause.</param>

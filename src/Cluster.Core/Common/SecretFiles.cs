@@ -1,7 +1,7 @@
-using ActorCluster.Import;
+using ActorCluster.Hosting;
 using Microsoft.Extensions.Configuration;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Secrets as containers and systemd hand them over: <c>SecretFile</c> names a file that holds the value of <c>Secret</c>.</summary>
 internal static class SecretFiles

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace ActorCluster.Telemetry;
+namespace ActorCluster.Common;
 
 /// <summary>Spans by OpenTelemetry's conventions for calls and for messaging. None names a user or a room; each is null while nobody listens.</summary>
 internal static class Spans

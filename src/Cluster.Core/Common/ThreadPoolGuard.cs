@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using ThreadState = System.Diagnostics.ThreadState;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Gives the thread pool more threads at once while those that it has are blocked.</summary>
 /// <remarks>

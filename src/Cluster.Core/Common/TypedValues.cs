@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Reads values of settings as people write them.</summary>
 internal static partial class TypedValues

@@ -1,4 +1,6 @@
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Conferences;
 

@@ -1,5 +1,5 @@
-using ActorCluster.ChatRooms;
 using ActorCluster.Placement;
+using ActorCluster.Rooms;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
@@ -7,7 +7,7 @@ using Akka.Event;
 namespace ActorCluster.Conferences;
 
 /// <summary>The owner of a conference: a room's owner that also lets those go whose connection is gone, and sees to a node for audio and video.</summary>
-internal sealed class ConferenceActor : ChatRoomActor, IWithTimers
+internal sealed class ConferenceActor : RoomActor, IWithTimers
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan EmptyFor = TimeSpan.FromSeconds(30);

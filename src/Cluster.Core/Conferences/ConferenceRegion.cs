@@ -1,5 +1,6 @@
-using ActorCluster.ChatRooms;
-using ActorCluster.Shards;
+using ActorCluster.Chat;
+using ActorCluster.Rooms;
+using ActorCluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
@@ -16,7 +17,7 @@ internal static class ConferenceRegion
 
     /// <inheritdoc cref="ChatRoomRegion.StartAsync" />
     public static Task<IActorRef> StartAsync(
-        ActorSystem system, ChatRoomSettings settings, RoomJournal journal, IShardAllocationStrategy? placement = null, Action<string>? notice = null, ConferenceMedia? media = null, TimeProvider? time = null)
+        ActorSystem system, RoomSettings settings, RoomJournal journal, IShardAllocationStrategy? placement = null, Action<string>? notice = null, ConferenceMedia? media = null, TimeProvider? time = null)
     {
         var retention = new RoomRetention(settings.JournalAge, settings.JournalRows);
         return ShardRegions.StartAsync(

@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Media;
 using ActorCluster.Placement;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Conferences;
 

@@ -1,9 +1,10 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Media;
-using ActorCluster.Nodes;
 using ActorCluster.Placement;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Conferences;
@@ -123,7 +124,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
             }
             catch (Exception cause)
             {
-                if (cause is not StoreAwayException) _log.ReportFailed(cause); // The node says that the store is away.
+                if (cause is not StoreUnavailableException) _log.ReportFailed(cause); // The node says that the store is away.
             }
             await ((Task)_wake.WaitAsync(LookEvery, _stop.Token)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

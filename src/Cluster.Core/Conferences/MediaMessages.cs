@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using ActorCluster.ChatRooms;
 using ActorCluster.Media;
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 using Akka.Event;
 
 namespace ActorCluster.Conferences;

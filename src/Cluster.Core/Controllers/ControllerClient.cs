@@ -1,8 +1,9 @@
 using System.Diagnostics;
+using ActorCluster.Controller;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary><see cref="IControllers"/> over this node.</summary>
 internal sealed class ControllerClient(ClusterNode node) : IControllers
@@ -27,7 +28,7 @@ internal sealed class ControllerClient(ClusterNode node) : IControllers
                 isWritten = row.Wanted == to || await host.Store.WantAsync(row, to).ConfigureAwait(false);
                 host.Wake();
             }
-            catch (StoreAwayException)
+            catch (StoreUnavailableException)
             {
                 // Asked again: what was written stands there.
             }

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using ActorCluster.Common;
 using ActorCluster.Controller;
+using ActorCluster.Controllers;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>All controllers of this node in this life: one loop looks at the store and lets each take its step.</summary>
 /// <remarks>Thread-safe.</remarks>
@@ -25,7 +25,7 @@ internal sealed class ControllerHost : IAsyncDisposable
     private volatile bool _isToldToStop;
     private volatile bool _isOver;
 
-    public ControllerHost(ImmutableArray<ControllerSetup> setups, NodeLife life, StoreAddress store, ControllerTimes times, IServiceScopeFactory scopes, Chronicle chronicle, ILogger log)
+    public ControllerHost(ImmutableArray<ControllerSetup> setups, NodeLife life, StoreAddress store, ControllerTimes times, IServiceScopeFactory scopes, EventWriter chronicle, ILogger log)
     {
         (_life, _times, _log, Store) = (life, times, log, new ControllerStore(store));
         _seats =
@@ -104,7 +104,7 @@ internal sealed class ControllerHost : IAsyncDisposable
                 isDone = !await TurnAsync().ConfigureAwait(false);
                 if (isDone && _isLeaving && _seats.All(seat => seat.IsIdle)) return;
             }
-            catch (StoreAwayException)
+            catch (StoreUnavailableException)
             {
                 isDone = true; // The node tells of it. Terms end by themselves, and whoever leaves cannot give back its rows.
                 if (_isLeaving && _seats.All(seat => seat.Stop())) return;

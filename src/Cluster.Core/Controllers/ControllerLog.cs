@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>Log lines of controllers, ids 1100 to 1199.</summary>
 internal static partial class ControllerLog

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>What a host has seen of a controller so far, in elapsed time of its own.</summary>
 /// <remarks>Not thread-safe. A host that was frozen meanwhile errs on no side: what it read before still stands, or the store refuses what it does.</remarks>

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using System.Text;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
+using ActorCluster.Controller;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>Names of controllers, by which operators and the store know them.</summary>
 internal static class ControllerNames

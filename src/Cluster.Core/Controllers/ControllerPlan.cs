@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
+using ActorCluster.Controller;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using ActorCluster.Settings;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>Who may run a controller, and who comes next.</summary>
 /// <param name="Name">Of the controller.</param>

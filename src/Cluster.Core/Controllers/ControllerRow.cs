@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>Who runs a controller, by the store's word, which alone counts.</summary>
 /// <param name="Name">Of the controller.</param>

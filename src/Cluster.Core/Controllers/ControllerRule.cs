@@ -1,7 +1,7 @@
-using ActorCluster.Downing;
-using ActorCluster.Nodes;
+using ActorCluster.Controller;
+using ActorCluster.Membership;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>What a host does about a controller. Every host goes by the same rule; the store lets only one of them take the row.</summary>
 internal static class ControllerRule

@@ -1,10 +1,12 @@
 using System.Diagnostics;
-using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Common;
+using ActorCluster.Controller;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>One controller on this node: carries out what <see cref="ControllerRule"/> decides.</summary>
 /// <remarks>Not thread-safe.</remarks>
@@ -32,7 +34,7 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
     private static TimeSpan Now => Stopwatch.GetElapsedTime(0);
 
     /// <summary>One step; true if the next should follow at once.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer. The next look at the row tells what came of it.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer. The next look at the row tells what came of it.</exception>
     public async Task<bool> TurnAsync(ControllerRow row, Roster roster, bool mayHost, bool isToldToStop = false)
     {
         var now = Now;

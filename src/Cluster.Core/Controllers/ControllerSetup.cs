@@ -1,4 +1,6 @@
-namespace ActorCluster.Controller;
+using ActorCluster.Controller;
+
+namespace ActorCluster.Controllers;
 
 /// <summary>A controller as the program gave it.</summary>
 /// <param name="Plan">Where it runs.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>All that a host sees of a controller at one moment.</summary>
 internal sealed record ControllerSight

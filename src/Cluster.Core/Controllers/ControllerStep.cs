@@ -1,4 +1,4 @@
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>What a host does next about a controller.</summary>
 internal enum ControllerStep

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>The rows of <c>ac_controller</c>, and who has which. Each change of a row is one statement that holds only if the row is as it was seen: of two hosts the first wins.</summary>
 /// <remarks>Thread-safe. Has a connection of its own, since decisions about lives may take seconds.</remarks>
@@ -24,7 +24,7 @@ internal sealed class ControllerStore : IAsyncDisposable
     /// <summary>Of the database that answered last: changes where a standby has taken its place, which breaks each connection; empty where that cannot be told.</summary>
     public string Timeline { get; private set; } = "";
 
-    /// <exception cref="StoreAwayException">The store did not answer.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer.</exception>
     public Task<ImmutableArray<ControllerRow>> ReadAsync() => _line.ReadAsync(async db =>
     {
         var rows = ImmutableArray.CreateBuilder<ControllerRow>();
@@ -48,7 +48,7 @@ internal sealed class ControllerStore : IAsyncDisposable
     });
 
     /// <summary>This life is ready to run a controller, which may be new. False: it says so already, or is no member.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; to be asked again.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again.</exception>
     public async Task<bool> EnterAsync(string name, long life)
     {
         await ChangeAsync($"DELETE FROM {_hosts} WHERE life NOT IN (SELECT id FROM {_lives} WHERE state = 'In')").ConfigureAwait(false);
@@ -57,11 +57,11 @@ internal sealed class ControllerStore : IAsyncDisposable
     }
 
     /// <summary>This life runs it no more, once what runs has ended: nobody need wait for it.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; to be asked again.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again.</exception>
     public Task<bool> LeaveAsync(string name, long life) => ChangeAsync($"DELETE FROM {_hosts} WHERE name = @name AND life = @life", ("name", name), ("life", life));
 
     /// <summary>Begins the next term with this life as its holder. False: the row has changed since it was seen, or the life is no member.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; the row may be taken.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; the row may be taken.</exception>
     public Task<bool> TakeAsync(ControllerRow seen, string node, long life) => ChangeAsync(
         $"""
         UPDATE {_rows} SET node = @node, life = @life, token = @next, renewal = renewal + 1, wanted = '', timeline = @timeline
@@ -70,17 +70,17 @@ internal sealed class ControllerStore : IAsyncDisposable
         ("name", seen.Name), ("token", seen.Token), ("renewal", seen.Renewal), ("next", seen.NextToken(Timeline)), ("timeline", Timeline), ("node", node), ("life", life));
 
     /// <summary>The holder goes on. False: it holds the row no more, or was declared out.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; the row may be renewed.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; the row may be renewed.</exception>
     public Task<bool> RenewAsync(string name, long token, long life) =>
         ChangeAsync($"UPDATE {_rows} SET renewal = renewal + 1, timeline = @timeline WHERE name = @name AND token = @token AND life = @life AND {_isMember}", ("timeline", Timeline), ("name", name), ("token", token), ("life", life));
 
     /// <summary>The holder that was seen gives the row back; whoever is wanted there may take it first.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; the row may be free.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; the row may be free.</exception>
     public Task<bool> ReleaseAsync(ControllerRow seen, bool keepsName = false) =>
         ChangeAsync($"UPDATE {_rows} SET node = {(keepsName ? "node" : "''")}, life = 0, renewal = renewal + 1 WHERE name = @name AND token = @token AND life = @life", ("name", seen.Name), ("token", seen.Token), ("life", seen.Life));
 
     /// <summary>Writes down to which node the term that was seen is to go; empty for none. False: the term is over, or somebody else wants something.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; it may be written.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
     public Task<bool> WantAsync(ControllerRow seen, string node) =>
         ChangeAsync($"UPDATE {_rows} SET wanted = @to WHERE name = @name AND token = @token AND wanted = @before", ("name", seen.Name), ("token", seen.Token), ("before", seen.Wanted), ("to", node));
 
@@ -88,5 +88,5 @@ internal sealed class ControllerStore : IAsyncDisposable
 
     private async Task<bool> ChangeAsync(string sql, params (string Name, object? Value)[] values) => await _line.WriteAsync(db => db.RunAsync(sql, values)).ConfigureAwait(false) > 0;
 
-    private async Task ReadTimelineAsync(StoreSession db) => Timeline = await PostgresMeetingPlace.TimelineAsync(db).ConfigureAwait(false);
+    private async Task ReadTimelineAsync(StoreSession db) => Timeline = await PostgresMembershipTable.TimelineAsync(db).ConfigureAwait(false);
 }

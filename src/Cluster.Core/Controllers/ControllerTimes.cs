@@ -1,4 +1,4 @@
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>How long a term lasts, and when others may take its place. Tests shorten them.</summary>
 /// <remarks>

@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using ActorCluster.Controller;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>The work of one term, from its begin until nothing of it runs any more. Thread-safe.</summary>
 internal sealed class ControllerWork

@@ -1,6 +1,7 @@
-using ActorCluster.Nodes;
+using ActorCluster.Controller;
+using ActorCluster.Membership;
 
-namespace ActorCluster.Controller;
+namespace ActorCluster.Controllers;
 
 /// <summary>What a switch comes to, by what was just read. A term is switched at most once, so whoever asks again finds what became of it.</summary>
 internal static class SwitchRule

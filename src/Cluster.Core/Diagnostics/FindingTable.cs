@@ -1,7 +1,8 @@
 using System.Data.Common;
-using ActorCluster.Persistence;
+using ActorCluster.Diagnosis;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Diagnosis;
+namespace ActorCluster.Diagnostics;
 
 /// <summary>What the doctors of running nodes have found, for whoever has only the store.</summary>
 internal static class FindingTable

@@ -1,4 +1,5 @@
-using ActorCluster.Persistence;
+using ActorCluster.Common;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Events;
 

@@ -1,4 +1,4 @@
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Events;
 

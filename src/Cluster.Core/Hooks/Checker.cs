@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Hooks;
 

@@ -1,11 +1,10 @@
 using ActorCluster.Events;
-using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Hooks;
 
 /// <summary>Runs the checkers of a node, and does what they say.</summary>
-internal sealed class Checkers(string node, IReadOnlyList<Checker> all, Chronicle chronicle)
+internal sealed class Checkers(string node, IReadOnlyList<Checker> all, EventWriter chronicle)
 {
     private static readonly TimeSpan ActEvery = TimeSpan.FromSeconds(1);
 

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using ActorCluster.Events;
+using ActorCluster.Common;
 
 namespace ActorCluster.Hooks;
 

@@ -1,5 +1,5 @@
+using ActorCluster.Common;
 using ActorCluster.Controller;
-using ActorCluster.Hosting;
 
 namespace ActorCluster.Import;
 

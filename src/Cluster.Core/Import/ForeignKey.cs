@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using ActorCluster.Events;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 
 namespace ActorCluster.Import;

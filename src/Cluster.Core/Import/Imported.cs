@@ -1,6 +1,7 @@
 using System.Net;
-using ActorCluster.Downing;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Import;
 
@@ -25,7 +26,7 @@ internal sealed record ImportedHost(string Name, string Machine, Dictionary<stri
             ?? Only(h => Same(h.Machine, Bare(name))) ?? Only(h => Same(Short(h.Machine), Bare(name)) || Same(h.Machine, Short(name)));
 
         ImportedHost? Only(Func<ImportedHost, bool> fits) => hosts.Where(fits).DistinctBy(h => h.Name).ToList() is [var one] ? one : null;
-        static string Composed(string text) => ChatRooms.ChatNames.TryForm(text) ?? text;
+        static string Composed(string text) => Rooms.ChatNames.TryForm(text) ?? text;
         static bool Same(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
         static string Bare(string host) => NodeLink.TryParse(host, out var link) ? link.Host : host;
         static string Short(string host) => IPAddress.TryParse(Bare(host), out _) ? Bare(host) : Bare(host).Split('.')[0];

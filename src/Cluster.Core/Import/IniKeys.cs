@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ActorCluster.Common;
 
 namespace ActorCluster.Import;
 

@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
-using ActorCluster.Downing;
+using ActorCluster.Common;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Settings;
 
 namespace ActorCluster.Import;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorCluster.Telemetry;
+using ActorCluster.Common;
 
 namespace ActorCluster.Jobs;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
-using ActorCluster.Telemetry;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 
@@ -51,7 +51,7 @@ internal sealed class JobClient(ClusterNode node) : IJobs
         catch (TimeoutException) { throw new JobException("This node is no member yet.", false); }
     }
 
-    private async Task<T> CallAsync<T>(bool writes, Func<JobLedger, Task<T>> call, CancellationToken cancel)
+    private async Task<T> CallAsync<T>(bool writes, Func<JobTable, Task<T>> call, CancellationToken cancel)
     {
         await IntakeAsync(cancel).ConfigureAwait(false);
         var line = node.Duties.Desk;
@@ -60,7 +60,7 @@ internal sealed class JobClient(ClusterNode node) : IJobs
             var answer = writes ? line.WriteAsync(db => call(new(line.Store, db))) : line.ReadAsync(db => call(new(line.Store, db)));
             return await answer.WaitAsync(cancel).ConfigureAwait(false);
         }
-        catch (StoreAwayException away)
+        catch (StoreUnavailableException away)
         {
             throw new JobException($"The store does not answer: {away.Message}", writes);
         }

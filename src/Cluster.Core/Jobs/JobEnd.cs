@@ -1,4 +1,4 @@
-using ActorCluster.Events;
+using ActorCluster.Common;
 
 namespace ActorCluster.Jobs;
 

@@ -1,4 +1,5 @@
-using ActorCluster.Controller;
+using ActorCluster.Common;
+using ActorCluster.Controllers;
 using ActorCluster.Jobs;
 using Akka.Hosting;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Threading.Channels;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 
@@ -58,7 +58,7 @@ internal sealed class JobIntake(StoreLine line, Func<Roster> roster, IEnumerable
 
     private async Task WriteAsync(StoreSession db, List<Wish> some)
     {
-        var (ledger, most) = (new JobLedger(line.Store, db), roster().Live.Options.Jobs.QueueMax);
+        var (ledger, most) = (new JobTable(line.Store, db), roster().Live.Options.Jobs.QueueMax);
         if (!some.TrueForAll(wish => _kinds.Contains(wish.Job.Kind)))
             _kinds.UnionWith((await new JobKindTable(line.Store, db).ReadAsync(roster()).ConfigureAwait(false)).Select(kind => kind.Name));
         // Nobody is refused by an estimate.

@@ -1,5 +1,5 @@
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 

@@ -2,8 +2,7 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using ActorCluster.Events;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 
@@ -39,7 +38,7 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
                 if (_schedules.Count > 0) await QueueAsync().WaitAsync(stop).ConfigureAwait(false);
                 if (Stopwatch.GetElapsedTime(trimmedAt) >= TrimEvery && await TrimAsync().WaitAsync(stop).ConfigureAwait(false)) trimmedAt = Stopwatch.GetTimestamp();
             }
-            catch (StoreAwayException)
+            catch (StoreUnavailableException)
             {
                 // The rows say what is left to do.
             }
@@ -57,7 +56,7 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
         if (open.Count == 0) return;
         await line.TransactAsync(async db =>
         {
-            var room = (int)Math.Min(TurnMax, options().QueueMax - await new JobLedger(line.Store, db).CountAsync(JobState.Queued).ConfigureAwait(false));
+            var room = (int)Math.Min(TurnMax, options().QueueMax - await new JobTable(line.Store, db).CountAsync(JobState.Queued).ConfigureAwait(false));
             foreach (var schedule in open)
             {
                 if (!rows.TryGetValue(schedule.Key, out var upTo)) await BeginAsync(db, schedule, now).ConfigureAwait(false);
@@ -70,11 +69,11 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
     public async Task<bool> TrimAsync()
     {
         var (keep, isDone) = (options().Keep, true);
-        Queued = await line.ReadAsync(db => new JobLedger(line.Store, db).CountAsync(JobState.Queued)).ConfigureAwait(false);
+        Queued = await line.ReadAsync(db => new JobTable(line.Store, db).CountAsync(JobState.Queued)).ConfigureAwait(false);
         foreach (var state in (JobState[])[JobState.Done, JobState.Failed, JobState.Cancelled])
         {
-            if (await line.ReadAsync(db => new JobLedger(line.Store, db).CountAsync(state)).ConfigureAwait(false) > keep)
-                isDone &= await line.WriteAsync(db => new JobLedger(line.Store, db).TrimAsync(state, keep, TrimMax)).ConfigureAwait(false) < TrimMax;
+            if (await line.ReadAsync(db => new JobTable(line.Store, db).CountAsync(state)).ConfigureAwait(false) > keep)
+                isDone &= await line.WriteAsync(db => new JobTable(line.Store, db).TrimAsync(state, keep, TrimMax)).ConfigureAwait(false) < TrimMax;
         }
         return isDone;
     }
@@ -95,7 +94,7 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
         if (await db.RunAsync(
             $"UPDATE {_table} SET up_to = @to WHERE name = @name AND up_to = @before",
             ("to", due.LastOrDefault(from).ToUnixTimeMilliseconds()), ("name", name), ("before", upTo.ToUnixTimeMilliseconds())).ConfigureAwait(false) == 0) return 0;
-        await new JobLedger(line.Store, db).AddAsync(due.Select(at => new NewJob(IdOf(name, at), given.Job.ToLowerInvariant(), given.Input, DueAt: at))).ConfigureAwait(false);
+        await new JobTable(line.Store, db).AddAsync(due.Select(at => new NewJob(IdOf(name, at), given.Job.ToLowerInvariant(), given.Input, DueAt: at))).ConfigureAwait(false);
         if (calendar.After(upTo) is { } missed && missed <= from)
         {
             var text = $"Times of {name} from {missed:u} to {from:u} are passed over: they are older than its CatchUp.";

@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
-using ActorCluster.Telemetry;
+using ActorCluster.Common;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -55,7 +55,7 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
                 if (!isIdle && Stopwatch.GetElapsedTime(_lookedAt) >= LookEvery) await LookAsync().ConfigureAwait(false);
                 pause = !isIdle && await TurnAsync(Wanted()).ConfigureAwait(false) ? SoonAfterWork : pause * 2 < LookEvery ? pause * 2 : LookEvery;
             }
-            catch (StoreAwayException)
+            catch (StoreUnavailableException)
             {
                 pause = LookEvery; // What has ended is recorded by the next turn; what was taken unawares, the next look gives back.
             }
@@ -148,7 +148,7 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
         if (end.State == JobState.Failed) Failed(_log, attempt.Work.Exception?.InnerException, kind, attempt.Key.Id, end.Text);
     }
 
-    private JobLedger Ledger(StoreSession db) => new(line.Store, db);
+    private JobTable Ledger(StoreSession db) => new(line.Store, db);
 
     [LoggerMessage(1701, LogLevel.Warning, "Job {Kind} {Id} has failed: {Why}")]
     private static partial void Failed(ILogger log, Exception? cause, string kind, Guid id, string why);

@@ -1,4 +1,4 @@
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 
 namespace ActorCluster.Jobs;
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorCluster.Membership;
 using Akka.Coordination;
 
 namespace ActorCluster.Leases;

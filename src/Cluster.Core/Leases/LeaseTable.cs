@@ -1,12 +1,12 @@
 using System.Text.Json.Nodes;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Akka.Coordination;
 
 namespace ActorCluster.Leases;
 
 /// <summary>The rows of <c>ac_lease</c> as one life changes them: any number by one statement, and by the store's clock.</summary>
-/// <remarks>One caller at a time. Each call throws <see cref="StoreAwayException"/> where the store does not answer, and may have taken effect then.</remarks>
+/// <remarks>One caller at a time. Each call throws <see cref="StoreUnavailableException"/> where the store does not answer, and may have taken effect then.</remarks>
 internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
 {
     public const string Name = "ac_lease";
@@ -43,7 +43,7 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
         if (_lock is { IsHeld: true }) return _lock;
         // Whoever was given the table need not have the right to make it.
         if (_lock is null && !(store.IsPostgres && await _line.ReadAsync(db => db.CountAsync("SELECT count(to_regclass(@rows))", ("rows", _rows))).ConfigureAwait(false) > 0))
-            await StorePreparation.RunAsync(store, [Schema], reason => throw new StoreAwayException(reason, null)).ConfigureAwait(false);
+            await StorePreparation.RunAsync(store, [Schema], reason => throw new StoreUnavailableException(reason, null)).ConfigureAwait(false);
         return _lock = await _line.ReadAsync(_ => LifeLock.TakeAsync(store, _life)).ConfigureAwait(false);
     }
 

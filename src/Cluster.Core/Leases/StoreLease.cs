@@ -12,7 +12,7 @@ public sealed class StoreLease : Lease
 
     private const int NameMax = 500; // PostgreSQL's index takes 2,700 bytes.
 
-    private readonly LeaseKeeper _keeper;
+    private readonly LeaseRenewer _keeper;
 
     /// <summary>Called by <see cref="LeaseProvider"/>.</summary>
     /// <exception cref="ArgumentException">A name cannot be stored, or renewals are asked for too often.</exception>
@@ -26,9 +26,9 @@ public sealed class StoreLease : Lease
             if (name is not { Length: > 0 and <= NameMax } || name.EnumerateRunes().Any(c => c.Value is 0 or 0xFFFD))
                 throw new ArgumentException($"Names of a lease and of its owner have 1 to {NameMax} whole characters, and no NUL.", nameof(settings));
         }
-        if (settings.TimeoutSettings.HeartbeatInterval < 2 * LeaseKeeper.Tick)
-            throw new ArgumentException($"heartbeat-interval is {settings.TimeoutSettings.HeartbeatInterval}; give {2 * LeaseKeeper.Tick.TotalMilliseconds} ms or more.", nameof(settings));
-        _keeper = LeaseKeeper.Of(system);
+        if (settings.TimeoutSettings.HeartbeatInterval < 2 * LeaseRenewer.Tick)
+            throw new ArgumentException($"heartbeat-interval is {settings.TimeoutSettings.HeartbeatInterval}; give {2 * LeaseRenewer.Tick.TotalMilliseconds} ms or more.", nameof(settings));
+        _keeper = LeaseRenewer.Of(system);
     }
 
     /// <summary>Higher with each new holding; null while the lease is not held. Hand it on with effects, and refuse there what has a lower one than was seen.</summary>

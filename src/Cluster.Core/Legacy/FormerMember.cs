@@ -1,4 +1,4 @@
-namespace ActorCluster.Persistence.Former;
+namespace ActorCluster.Legacy;
 
 /// <summary>A node of the former engine that has not been declared down.</summary>
 /// <param name="Inc">Number of its life.</param>

@@ -1,6 +1,6 @@
 using ActorCluster.Hosting;
 
-namespace ActorCluster.Persistence.Former;
+namespace ActorCluster.Legacy;
 
 /// <summary>Whether nodes of the former engine still live. Remembers their leases from one look to the next.</summary>
 internal sealed class FormerNodes(TimeProvider time)

@@ -1,17 +1,19 @@
+using ActorCluster.Chat;
 using ActorCluster.Persistence;
-using ActorCluster.Persistence.Former;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
-using Former = ActorCluster.Persistence.Former.Wire;
+using Former = ActorCluster.Legacy.Wire;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Legacy;
 
 /// <summary>A room of the former engine. Its events and state have the shape of ours; what its clients were answered stands beside the events.</summary>
 /// <param name="rows">Writes who is in it.</param>
 internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
 {
     private const string StateSchema = "room.state.v1";
-    private static readonly WireType Events = ChatRoomWire.Types.Single(t => t.Type == typeof(StoredEvent));
-    private static readonly WireType Snapshots = ChatRoomWire.Types.Single(t => t.Type == typeof(RoomSnapshot));
+    private static readonly WireType Events = RoomWire.Types.Single(t => t.Type == typeof(StoredEvent));
+    private static readonly WireType Snapshots = RoomWire.Types.Single(t => t.Type == typeof(RoomSnapshot));
 
     private readonly RoomMemory _memory = new();
     private readonly Dictionary<long, int> _answered = []; // Members after those events whose commands the snapshot knows.
@@ -50,7 +52,7 @@ internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
     public KeptMessage Take(FormerRow row)
     {
         var answer = row.Result.Length > 0 ? Former.RoomReply.Parser.ParseFrom(row.Result) : null;
-        var stored = ChatRoomWire.ReadEvent(row.Kind, row.Payload) with { AtUnixMs = row.AtUnixMs, Command = new CommandId(new ClientId(row.Client), row.ClientSeq), Members = answer?.Members };
+        var stored = RoomWire.ReadEvent(row.Kind, row.Payload) with { AtUnixMs = row.AtUnixMs, Command = new CommandId(new ClientId(row.Client), row.ClientSeq), Members = answer?.Members };
         (_members, _lastUnixMs) = (answer?.Members, Math.Max(_lastUnixMs, row.AtUnixMs));
         if (stored.Event is RoomEvent.Said) _messages++;
         stored = stored with { Messages = _messages };

@@ -1,4 +1,4 @@
-namespace ActorCluster.Persistence.Former;
+namespace ActorCluster.Legacy;
 
 /// <summary>A row of the former engine's journal.</summary>
 /// <param name="Entity">Its type and id: <c>room/lobby</c>.</param>

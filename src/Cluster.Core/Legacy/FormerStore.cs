@@ -2,8 +2,9 @@ using System.Buffers.Binary;
 using System.Data.Common;
 using System.Globalization;
 using ActorCluster.Hosting;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Persistence.Former;
+namespace ActorCluster.Legacy;
 
 /// <summary>The tables of the former engine, which lie in the same file or schema as ours. But for <see cref="CloseAsync"/> they are only read.</summary>
 internal sealed class FormerStore(StoreAddress store, StoreSession db)

@@ -1,4 +1,7 @@
-namespace ActorCluster.Persistence.Former;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Legacy;
 
 /// <summary>Makes of an entity of the former engine, event by event, what its heir here recovers from. Knows no store.</summary>
 internal interface IFormerEntity

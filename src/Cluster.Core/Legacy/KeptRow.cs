@@ -1,4 +1,4 @@
-namespace ActorCluster.Persistence.Former;
+namespace ActorCluster.Legacy;
 
 /// <summary>A row of our journal or of our snapshots.</summary>
 /// <param name="Id">Whose.</param>

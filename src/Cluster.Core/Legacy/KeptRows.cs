@@ -1,7 +1,9 @@
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Npgsql;
 using NpgsqlTypes;
 
-namespace ActorCluster.Persistence.Former;
+namespace ActorCluster.Legacy;
 
 /// <summary>Writes rows into our journal and snapshots, many at once, as Akka's plugin would one by one.</summary>
 internal sealed class KeptRows(StoreAddress store, StoreSession db)

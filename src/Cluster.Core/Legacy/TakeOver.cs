@@ -3,10 +3,12 @@ using System.Data.Common;
 using System.Diagnostics;
 using System.Globalization;
 using ActorCluster.Hosting;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Google.Protobuf;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Persistence.Former;
+namespace ActorCluster.Legacy;
 
 /// <summary>
 /// Takes over what the former engine's nodes wrote into the same file or schema, once: each entity's events under their numbers, and a snapshot, so that its first opening is quick. Copied, not

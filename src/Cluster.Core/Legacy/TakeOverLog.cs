@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Persistence.Former;
+namespace ActorCluster.Legacy;
 
 /// <summary>Log lines of a take-over, ids 1100 to 1109.</summary>
 internal static partial class TakeOverLog

@@ -1,7 +1,8 @@
+using ActorCluster.Common;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Lifecycle;
 
 /// <summary>Starts the web server before the actor system, so that health checks are answered while the node waits for its database or for others.</summary>
 /// <remarks>

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using Akka.Actor;
 
 namespace ActorCluster.Links;

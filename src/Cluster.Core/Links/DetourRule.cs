@@ -1,4 +1,4 @@
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Links;
 

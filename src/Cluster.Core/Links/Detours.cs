@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using Akka.Actor;
 using Microsoft.Extensions.Logging;
 

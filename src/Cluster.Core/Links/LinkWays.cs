@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Actor.Setup;
 

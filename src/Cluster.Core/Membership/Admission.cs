@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
+using ActorCluster.Storage;
 using Akka.Actor;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>Asks members whether their database has this node's row. If it has not, this node is on a copy. Thread-safe.</summary>
 /// <remarks>Nodes of 54aa57a do not answer; a node never joins them either unless their heartbeats move in its own database.</remarks>
@@ -46,7 +47,7 @@ internal sealed class Admission(ActorSystem system, Life self)
                 // A node that has merely taken over the member's address belongs to another cluster, and has nothing to say.
                 if (ids.Contains(member)) sender.Tell(ids.Contains(asker) ? Known : Unknown, ActorRefs.NoSender);
             }
-            catch (StoreAwayException)
+            catch (StoreUnavailableException)
             {
                 // The asker tries again.
             }

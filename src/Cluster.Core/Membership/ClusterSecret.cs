@@ -5,7 +5,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>What nodes derive from <c>Cluster:Secret</c>: the certificate of their links, and a mark by which they see that they have the same.</summary>
 /// <remarks>Every node makes the same key pair out of the same secret, so a link is good exactly if both ends show it. Two secrets while one is rotated: the first is shown, both are taken.</remarks>

@@ -1,6 +1,7 @@
-using ActorCluster.Nodes;
+using ActorCluster.Hosting;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Membership;
 
 /// <inheritdoc cref="IDrains" />
 internal sealed class Drains(ClusterNode node, TimeProvider time) : IDrains
@@ -30,7 +31,7 @@ internal sealed class Drains(ClusterNode node, TimeProvider time) : IDrains
                 ? new DrainAnswer(true, "")
                 : new DrainAnswer(false, "No other node would be left that takes rooms. Start one, or take back the order for another node.");
         }
-        catch (StoreAwayException away)
+        catch (StoreUnavailableException away)
         {
             return new DrainAnswer(false, $"The store does not answer: {away.Message} Ask again; a repeat does no harm.");
         }

@@ -3,7 +3,7 @@ using System.Diagnostics;
 using Akka.Actor;
 using Akka.Remote;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>Asks members whether their actor systems answer this one, before it joins them.</summary>
 /// <remarks>Not thread-safe.</remarks>

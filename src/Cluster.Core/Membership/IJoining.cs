@@ -1,4 +1,6 @@
-namespace ActorCluster.Nodes;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Membership;
 
 /// <summary>A way by which a life becomes a member by the store's word.</summary>
 internal interface IJoining
@@ -10,7 +12,7 @@ internal interface IJoining
     bool HoldsVerdicts(TimeSpan now) => false;
 
     /// <summary>One step.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; the step is to be repeated.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; the step is to be repeated.</exception>
     Task<JoinOutcome> NextAsync(Roster roster, LifeWatch watch, TimeSpan now);
 }
 

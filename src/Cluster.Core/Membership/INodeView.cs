@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>This node as its services see it. Thread-safe; no call blocks.</summary>
 internal interface INodeView

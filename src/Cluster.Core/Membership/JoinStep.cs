@@ -1,4 +1,4 @@
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>What a node that starts does next.</summary>
 internal abstract record JoinStep

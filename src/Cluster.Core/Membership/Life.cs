@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
-using ActorCluster.Events;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 using ActorCluster.Settings;
 using Akka.Cluster;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>Where a life stands.</summary>
 internal enum LifeState

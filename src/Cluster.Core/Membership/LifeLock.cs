@@ -1,8 +1,7 @@
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Npgsql;
 
-namespace ActorCluster.Leases;
+namespace ActorCluster.Membership;
 
 /// <summary>Shows others that the holder of leases lives: a lock that ends with its process.</summary>
 internal sealed class LifeLock : IDisposable
@@ -22,12 +21,12 @@ internal sealed class LifeLock : IDisposable
     public static async Task<LifeLock> TakeAsync(StoreAddress store, long life)
     {
         if (store.IsPostgres) return await InSessionAsync(store, life).ConfigureAwait(false);
-        Directory.CreateDirectory(SqliteMeetingPlace.FolderOf(store));
+        Directory.CreateDirectory(SqliteMembershipTable.FolderOf(store));
         var (taken, file) = (new LifeLock(0), Open(store, life));
         taken._ended.Token.Register(file.Dispose);
         if (!IsFileFree(store, life)) return taken;
         taken.Dispose();
-        throw new IOException($"{SqliteMeetingPlace.FolderOf(store)} is on a file system that keeps no locks. Put the store on a local disk.");
+        throw new IOException($"{SqliteMembershipTable.FolderOf(store)} is on a file system that keeps no locks. Put the store on a local disk.");
     }
 
     /// <summary>On SQLite: whether a life has ended.</summary>
@@ -47,7 +46,7 @@ internal sealed class LifeLock : IDisposable
     public void Dispose() => _ended.Cancel();
 
     private static FileStream Open(StoreAddress store, long life) =>
-        new(Path.Combine(SqliteMeetingPlace.FolderOf(store), $"{life:x16}.leases"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0, FileOptions.DeleteOnClose);
+        new(Path.Combine(SqliteMembershipTable.FolderOf(store), $"{life:x16}.leases"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0, FileOptions.DeleteOnClose);
 
     private static async Task<LifeLock> InSessionAsync(StoreAddress store, long life)
     {
@@ -72,7 +71,7 @@ internal sealed class LifeLock : IDisposable
         {
             while (true) await connection.WaitAsync(_ended.Token).ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is OperationCanceledException || StoreAwayException.IsCause(cause))
+        catch (Exception cause) when (cause is OperationCanceledException || StoreUnavailableException.IsCause(cause))
         {
             Dispose();
             await connection.DisposeAsync().ConfigureAwait(false);

@@ -1,6 +1,6 @@
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>Whether a life runs, for somebody who is no node.</summary>
 internal static class LifeSigns
@@ -12,11 +12,11 @@ internal static class LifeSigns
             const string Held = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 1 AND (CAST(classid AS bigint) << 32 | CAST(objid AS bigint)) = @life";
             return await db.CountAsync(Held, ("life", life)).ConfigureAwait(false) > 0;
         }
-        return IsHeld(SqliteMeetingPlace.LockOf(store, life));
+        return IsHeld(SqliteMembershipTable.LockOf(store, life));
     }
 
     /// <summary>On SQLite; the database itself may be damaged or gone.</summary>
-    public static bool AnyRunsOnFile(StoreAddress store) => SqliteMeetingPlace.FolderOf(store) is var folder && Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*.lock").Any(IsHeld);
+    public static bool AnyRunsOnFile(StoreAddress store) => SqliteMembershipTable.FolderOf(store) is var folder && Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*.lock").Any(IsHeld);
 
     private static bool IsHeld(string file)
     {

@@ -1,4 +1,4 @@
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>For how long this node has seen each life stand still, or not heard it. Counts elapsed time of its own, never a clock on a wall.</summary>
 /// <remarks>Not thread-safe. What was seen before this node stood still itself counts for nothing.</remarks>

@@ -1,4 +1,4 @@
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>How a node's life ended.</summary>
 /// <param name="ExitCode">With which the process ends, unless it begins anew.</param>

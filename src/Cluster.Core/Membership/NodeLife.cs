@@ -1,13 +1,14 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics;
-using ActorCluster.Downing;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>One start of a node: it registers, joins or founds, keeps its pulse, declares out whom it must, and ends when it is out itself.</summary>
 /// <remarks>Thread-safe. One loop does everything in turn: look at the store, decide by pure rules, act.</remarks>
@@ -48,7 +49,7 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <param name="rules">Which side of a cut goes on.</param>
     /// <param name="times">When others count as gone.</param>
     /// <param name="log">For the operator.</param>
-    public NodeLife(ActorSystem system, MeetingPlace place, Life self, IJoining joining, DowningRules rules, NodeTimes times, ILogger log)
+    public NodeLife(ActorSystem system, MembershipTable place, Life self, IJoining joining, DowningRules rules, NodeTimes times, ILogger log)
     {
         (Place, Self, _joining, _times, _log) = (place, self, joining, times, log);
         _cluster = Cluster.Get(system);
@@ -58,7 +59,7 @@ internal sealed class NodeLife : IAsyncDisposable
 
     public Life Self { get; }
 
-    public MeetingPlace Place { get; }
+    public MembershipTable Place { get; }
 
     /// <summary>All members register before they join, so one without a row uses another database and is downed.</summary>
     public bool AdmitsOnlyRegistered { get; init; }
@@ -127,7 +128,7 @@ internal sealed class NodeLife : IAsyncDisposable
         Wake();
         await _loop.ConfigureAwait(false);
         try { if (_isRegistered) await Place.LeaveAsync(_ended.Task.Result is { BeginsAnew: true } end ? end.Reason : InGoodOrder).ConfigureAwait(false); }
-        catch (StoreAwayException) { } // The others find that its lock is free.
+        catch (StoreUnavailableException) { } // The others find that its lock is free.
         await Place.DisposeAsync().ConfigureAwait(false);
     }
 
@@ -187,7 +188,7 @@ internal sealed class NodeLife : IAsyncDisposable
             else if (!_ended.Task.IsCompleted) roster = await JudgeAsync(roster).ConfigureAwait(false);
             StoreAnswered();
         }
-        catch (StoreAwayException away)
+        catch (StoreUnavailableException away)
         {
             return StoreMissed(away);
         }
@@ -200,7 +201,7 @@ internal sealed class NodeLife : IAsyncDisposable
         if (!_joined.Task.IsCompleted && !_leaving)
         {
             try { return await JoinAsync(roster).ConfigureAwait(false); }
-            catch (StoreAwayException away) { return StoreMissed(away); }
+            catch (StoreUnavailableException away) { return StoreMissed(away); }
         }
         // Sides are a second apart, so a look each second would leave their order to chance.
         waits |= roster.In.Any(l => _judge.Watch.UnheardFor(l) is not null || _judge.Watch.StillFor(l) > 2 * Beat);
@@ -297,7 +298,7 @@ internal sealed class NodeLife : IAsyncDisposable
     }
 
     /// <summary>Returns when to look again: at once where only the connection is gone, since this life's lock is free until there is a new one.</summary>
-    private TimeSpan StoreMissed(StoreAwayException away)
+    private TimeSpan StoreMissed(StoreUnavailableException away)
     {
         var isFirst = _storeFault is null;
         if (isFirst)

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>Log lines of a node's life, ids 1000 to 1099.</summary>
 internal static partial class NodeLog

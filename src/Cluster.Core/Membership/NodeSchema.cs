@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using ActorCluster.Events;
-using ActorCluster.Persistence;
-using ActorCluster.Settings;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>Tables by which nodes meet. The same statements for both databases; each may be run again.</summary>
 internal static class NodeSchema

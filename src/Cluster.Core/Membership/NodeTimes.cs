@@ -1,6 +1,6 @@
 using ActorCluster.Hosting;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>How long a node waits before it takes others for gone. Tests shorten what they would wait for.</summary>
 internal sealed record NodeTimes

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
-using ActorCluster.Settings;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>All that the store says of the cluster at one moment.</summary>
 /// <param name="Cluster">Id of the cluster; empty before the first.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>Settings that all nodes of a cluster must share: the node that makes the cluster writes them, later ones are held to them.</summary>
 internal sealed record SharedSettings(ImmutableSortedDictionary<string, string> Values)

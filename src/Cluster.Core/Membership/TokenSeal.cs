@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>Makes tokens that say something and prove that a node of this cluster said it: HMAC-SHA256 under a key derived from the cluster secret.</summary>
 /// <remarks>Any node makes them and any node checks them; nothing is kept. While the secret is rotated, those of both secrets are good. What they say can be read by whoever has them.</remarks>

@@ -2,12 +2,13 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
+using ActorCluster.Common;
 using ActorCluster.Controller;
-using ActorCluster.Diagnosis;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Notifications;
 
@@ -43,7 +44,7 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
     /// <param name="isFirst">No node that could tell, and that this one hears, is older.</param>
     /// <param name="chronicle">Told when the store is back.</param>
     /// <param name="stop">Ends it.</param>
-    public async Task WatchStoreAsync(NodeLife life, Func<bool> isFirst, Chronicle chronicle, CancellationToken stop)
+    public async Task WatchStoreAsync(NodeLife life, Func<bool> isFirst, EventWriter chronicle, CancellationToken stop)
     {
         var node = life.Self.Name;
         for (var since = Stopwatch.GetTimestamp(); ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
@@ -91,7 +92,7 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
                 sent = [];
                 await Task.Delay(options.Pause, stop).ConfigureAwait(false);
             }
-            catch (StoreAwayException)
+            catch (StoreUnavailableException)
             {
                 // What was sent is noted by the next round.
             }

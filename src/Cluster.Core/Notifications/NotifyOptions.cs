@@ -3,9 +3,10 @@ using System.Net.Mail;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using ActorCluster.Downing;
+using ActorCluster.Common;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Notifications;
 

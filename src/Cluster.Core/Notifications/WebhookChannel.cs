@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using ActorCluster.Downing;
 using ActorCluster.Events;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Notifications;
 

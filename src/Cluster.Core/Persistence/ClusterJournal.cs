@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Persistence;

@@ -1,3 +1,4 @@
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Persistence;

@@ -1,3 +1,5 @@
+using ActorCluster.Storage;
+
 namespace ActorCluster.Persistence;
 
 /// <summary>An event with which other rows change: in one commit with it, or not at all.</summary>

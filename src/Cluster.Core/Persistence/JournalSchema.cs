@@ -1,3 +1,5 @@
+using ActorCluster.Storage;
+
 namespace ActorCluster.Persistence;
 
 /// <summary>The tables that the journal needs, under names that the former engine's tables beside them do not have.</summary>

@@ -1,3 +1,4 @@
+using ActorCluster.Storage;
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Hosting;

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorCluster.Storage;
 using Npgsql;
 using NpgsqlTypes;
 

@@ -1,3 +1,4 @@
+using ActorCluster.Storage;
 using Npgsql;
 
 namespace ActorCluster.Persistence;

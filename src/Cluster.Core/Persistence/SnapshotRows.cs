@@ -1,3 +1,5 @@
+using ActorCluster.Storage;
+
 namespace ActorCluster.Persistence;
 
 /// <summary>Statements that save and delete snapshots.</summary>

@@ -1,3 +1,4 @@
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 

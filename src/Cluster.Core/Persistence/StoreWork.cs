@@ -1,3 +1,5 @@
+using ActorCluster.Storage;
+
 namespace ActorCluster.Persistence;
 
 /// <summary>Something to be written, in a commit that it may share.</summary>

@@ -1,3 +1,5 @@
+using ActorCluster.Storage;
+
 namespace ActorCluster.Persistence;
 
 /// <summary>Points each tag at its own event. On SQLite, nodes of 54aa57a point an event's second and later tags at other rows of the journal.</summary>

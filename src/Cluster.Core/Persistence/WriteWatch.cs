@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Diagnosis;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Diagnosis;
+namespace ActorCluster.Persistence;
 
 /// <summary>After a failed write, probes the journal until it takes writes again. So one lost connection raises no alarm, and a full disk does.</summary>
 internal sealed class WriteWatch(JournalStore journal, string node, ILogger log)

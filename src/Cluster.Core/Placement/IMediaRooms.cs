@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
-using ActorCluster.Nodes;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Placement;
 
 /// <summary>Where the conferences of the whole cluster have their media rooms. Each choice is one transaction in the store, so that nodes that choose at the same moment see each other's choice.</summary>
 /// <remarks>
-/// Thread-safe. Every call may end in a <see cref="StoreAwayException"/>: it may have taken effect then, and may be repeated without harm.
+/// Thread-safe. Every call may end in a <see cref="StoreUnavailableException"/>: it may have taken effect then, and may be repeated without harm.
 /// A conference's actor places it when it begins, moves it when its node drains, and releases it when it ends; a node reports its media server every ten seconds and when its state changes.
 /// </remarks>
 internal interface IMediaRooms

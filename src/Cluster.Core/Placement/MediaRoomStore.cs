@@ -1,5 +1,4 @@
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Placement;
 
@@ -9,7 +8,7 @@ internal sealed class MediaRoomStore(StoreAddress store) : IAsyncDisposable
     private readonly StoreLine _line = new(store);
 
     /// <summary>Runs alone in the whole cluster: what it reads holds until it has written.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer, or another writer held it for too long; the work may have been done.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer, or another writer held it for too long; the work may have been done.</exception>
     public Task<T> RunAloneAsync<T>(Func<StoreSession, Task<T>> work) => _line.TransactAsync(async db =>
     {
         if (store.IsPostgres)

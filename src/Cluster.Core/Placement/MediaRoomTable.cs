@@ -1,7 +1,7 @@
 using System.Data.Common;
 using ActorCluster.Events;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Placement;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Placement;
 

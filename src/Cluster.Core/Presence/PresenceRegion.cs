@@ -1,5 +1,5 @@
 using System.Globalization;
-using ActorCluster.Shards;
+using ActorCluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.Util;

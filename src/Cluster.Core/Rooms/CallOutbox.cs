@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Gathers the calls to a room that come while the thread pool is busy, so that they cross the link as one message. Waits for no clock; thread-safe.</summary>
 /// <remarks><see cref="CallTable"/> bounds it.</remarks>

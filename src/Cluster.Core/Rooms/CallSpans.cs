@@ -1,8 +1,10 @@
 using System.Diagnostics;
-using ActorCluster.Telemetry;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Common;
 using Akka.Actor;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Traces calls to a room: at the caller, and, one for each room that gets a traced call, at its owner.</summary>
 internal sealed class CallSpans

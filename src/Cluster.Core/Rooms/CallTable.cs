@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>The calls of this node that are not answered yet: what is sent again, and what is given up. Knows no clock; thread-safe.</summary>
 internal sealed class CallTable(int perTargetMax, int max)

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
+using ActorCluster.ChatRooms;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>What rooms and users may be called, and what may be said.</summary>
 internal static class ChatNames

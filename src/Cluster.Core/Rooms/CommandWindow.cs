@@ -1,4 +1,4 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>What a room knows of a command id.</summary>
 internal enum CommandKnowledge

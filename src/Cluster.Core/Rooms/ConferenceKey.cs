@@ -1,4 +1,4 @@
-namespace ActorCluster.Conferences;
+namespace ActorCluster.Rooms;
 
 /// <summary>Conferences live among rooms, under names that nobody can give a room.</summary>
 internal static class ConferenceKey

@@ -1,6 +1,7 @@
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>The SQL of <see cref="RoomExpiry"/>. Times are ticks, as the journal keeps them.</summary>
 internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
@@ -27,7 +28,7 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
                     FROM ids WHERE id IS NOT NULL AND number < {RoomsPerRead})
             SELECT id, j.sequence_number, j.created
             FROM ids LEFT JOIN {_journal} j ON j.ordering = (
-                SELECT ordering FROM {_journal} WHERE persistence_id = id AND NOT (deleted AND manifest = '{ChatRoomWire.Deleted}')
+                SELECT ordering FROM {_journal} WHERE persistence_id = id AND NOT (deleted AND manifest = '{RoomWire.Deleted}')
                 ORDER BY sequence_number LIMIT 1)
             WHERE id IS NOT NULL ORDER BY number
             """,
@@ -49,7 +50,7 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
     public async Task<(long Seq, RoomSnapshot Content)?> SnapshotAsync(string id) => await reader.ReadAsync(
         new($"SELECT sequence_number, manifest, snapshot FROM {_snapshots} WHERE persistence_id = @id ORDER BY sequence_number DESC LIMIT 1", ("id", id)),
-        row => (row.GetInt64(0), ChatRoomWire.ReadSnapshot(row.GetString(1), row.GetFieldValue<byte[]>(2)))).ConfigureAwait(false) is [var found]
+        row => (row.GetInt64(0), RoomWire.ReadSnapshot(row.GetString(1), row.GetFieldValue<byte[]>(2)))).ConfigureAwait(false) is [var found]
             ? found : null;
 
     /// <exception cref="InvalidDataException">A later release wrote one of them.</exception>
@@ -61,7 +62,7 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
             ORDER BY sequence_number LIMIT {EventsPerRead}
             """,
             ("id", id), ("after", after), ("upTo", upTo)),
-        row => (row.GetInt64(0), ChatRoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
+        row => (row.GetInt64(0), RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
 
     /// <summary>Deletes events that a snapshot holds. The newest one stays, for the room's numbering.</summary>
     public StoreStatement Delete(string id, long upTo) => new(
@@ -75,10 +76,10 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
     /// <summary>Removes who did what from the newest event, and keeps the counts that lists of rooms read there.</summary>
     public StoreStatement Blank(string id, long seq, StoredEvent newest) => new(
         $"""
-        UPDATE {_journal} SET deleted = TRUE, manifest = '{ChatRoomWire.Deleted}', message = @message
+        UPDATE {_journal} SET deleted = TRUE, manifest = '{RoomWire.Deleted}', message = @message
         WHERE persistence_id = @id AND sequence_number = @upTo AND {IsSaved}
         """,
-        ("id", id), ("upTo", seq), ("message", ChatRoomWire.Stored(newest with { Event = new RoomEvent.Deleted("", 0), Command = default, Mark = 0 }).Bytes));
+        ("id", id), ("upTo", seq), ("message", RoomWire.Stored(newest with { Event = new RoomEvent.Deleted("", 0), Command = default, Mark = 0 }).Bytes));
 
     /// <summary>Checked in the statement itself, since a fail-over of the database may have lost the snapshot.</summary>
     private string IsSaved => $"EXISTS (SELECT 1 FROM {_snapshots} s WHERE s.persistence_id = @id AND s.sequence_number >= @upTo)";

@@ -1,6 +1,6 @@
 using System.Buffers;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>What files are called: by whoever sends them, but no more than a name.</summary>
 internal static class FileName

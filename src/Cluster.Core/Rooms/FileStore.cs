@@ -1,7 +1,9 @@
 using System.Data.Common;
+using ActorCluster.Commands;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Files of rooms in the store. Thread-safe.</summary>
 /// <remarks>It writes beside the journal, not through it: who speaks does not wait for another one's pieces. Only what changes with a message is written with it.</remarks>

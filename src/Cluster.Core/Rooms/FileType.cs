@@ -1,4 +1,4 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>What a file is, by its first bytes. Nobody's word is taken for it: what a browser shows in place must be a picture that can run nothing.</summary>
 internal static class FileType

@@ -1,4 +1,4 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Some followers of a room that are told as one item of the thread pool: to queue each of a thousand would cost more than what they do.</summary>
 /// <remarks>Followers come and go under the room's lock.</remarks>

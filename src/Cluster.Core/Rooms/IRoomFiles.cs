@@ -1,4 +1,6 @@
-namespace ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+
+namespace ActorCluster.Rooms;
 
 /// <summary>Contents of the files in rooms, a piece at a time. Thread-safe; no call blocks.</summary>
 /// <remarks>All of it throws a <see cref="HostException"/> of <see cref="HostFailure.StoreUnavailable"/> where the store does not answer.</remarks>

@@ -1,4 +1,4 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Somebody on this node who follows a room.</summary>
 internal interface IRoomFollower

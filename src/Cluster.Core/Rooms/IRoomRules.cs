@@ -1,6 +1,6 @@
 using ActorCluster.Conferences;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>What decides in a room and holds what decisions need: no actor, no clock, no store.</summary>
 internal interface IRoomRules

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using ADRaffy.ENSNormalize;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Brings names that look alike to one form: composed characters, no outer spaces, nothing that cannot be seen.</summary>
 /// <remarks>.NET's own normalization changes nothing in a program with invariant globalization, and names must mean the same on every node.</remarks>

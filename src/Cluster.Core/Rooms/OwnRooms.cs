@@ -1,7 +1,9 @@
 using System.Data.Common;
+using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Who is in which room, from the store: no room is woken for it. Thread-safe.</summary>
 internal sealed class OwnRooms
@@ -50,6 +52,6 @@ internal sealed class OwnRooms
         var before = read.Messages - (row.IsDBNull(8) || row.GetInt64(8) == room.Read || read.Event is not RoomEvent.Said ? 0 : 1);
         return room with { Head = row.GetInt64(5), At = DateTimeOffset.FromUnixTimeMilliseconds(newest.AtUnixMs), Unread = room.Since > 0 ? Math.Max(0, newest.Messages - before ?? 0) : 0 };
 
-        StoredEvent Event(int column) => ChatRoomWire.ReadEvent(row.GetString(column), row.GetFieldValue<byte[]>(column + 1));
+        StoredEvent Event(int column) => RoomWire.ReadEvent(row.GetString(column), row.GetFieldValue<byte[]>(column + 1));
     }
 }

@@ -1,4 +1,6 @@
-namespace ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+
+namespace ActorCluster.Rooms;
 
 /// <summary>A call that waits for its answer.</summary>
 /// <param name="number">Of this node's own, for the answer.</param>

@@ -1,6 +1,8 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>The one rule for what a user may read of a room. Every path that sends room content asks it, and none trusts a client's cursor.</summary>
 /// <param name="Since">Sequence of the user's join; 0 if the user is no member, and may read nothing.</param>

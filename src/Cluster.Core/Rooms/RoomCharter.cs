@@ -1,4 +1,4 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>What a room is beside its members, for snapshots.</summary>
 /// <param name="IsOwned">It has owners.</param>

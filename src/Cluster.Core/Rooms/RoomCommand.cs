@@ -1,4 +1,6 @@
-namespace ActorCluster.ChatRooms;
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Rooms;
 
 /// <summary>What is asked of a room.</summary>
 internal abstract record RoomCommand(string User)

@@ -1,4 +1,6 @@
-namespace ActorCluster.ChatRooms;
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Rooms;
 
 /// <summary>What a room makes of a command.</summary>
 /// <param name="Event">The effect to be recorded, null for none. With a refusal it is noted, and the command itself had no effect: whoever repeats it asks anew.</param>

@@ -1,3 +1,5 @@
+using ActorCluster.Rooms;
+
 namespace ActorCluster.ChatRooms;
 
 /// <summary>What an entry of a room's history tells.</summary>

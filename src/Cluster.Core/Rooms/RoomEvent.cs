@@ -1,4 +1,6 @@
-namespace ActorCluster.ChatRooms;
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Rooms;
 
 /// <summary>What happened in a room: one row of its journal. Its place there is its sequence.</summary>
 internal abstract record RoomEvent(string User)

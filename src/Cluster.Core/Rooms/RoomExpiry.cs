@@ -1,8 +1,10 @@
+using ActorCluster.Chat;
 using ActorCluster.Conferences;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Google.Protobuf;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Deletes the events that are older than the retention from the journal, without waking their rooms. Several nodes may do so at once.</summary>
 /// <remarks>
@@ -85,7 +87,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
         }
 
         var now = time.GetUtcNow();
-        var content = ChatRoomWire.Stored(memory.Save(now.ToUnixTimeMilliseconds()));
+        var content = RoomWire.Stored(memory.Save(now.ToUnixTimeMilliseconds()));
         await journal.WriteAsync(new StatementWork(_snapshots.Replace(id, memory.Head, now.UtcDateTime, content), cancel)).ConfigureAwait(false);
     }
 }

@@ -1,4 +1,4 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>A file as a message carries it; its content stands in the store.</summary>
 /// <param name="Id">128 random bits as 32 hexadecimal digits.</param>

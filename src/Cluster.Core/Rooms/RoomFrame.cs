@@ -1,4 +1,4 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Some items of a room as clients get them, made by one follower for all that stand where it stood.</summary>
 /// <param name="Address">As they call the room.</param>

@@ -1,4 +1,4 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>One committed event of a room, shared by all who follow it on this node.</summary>
 /// <param name="Seq">Its place in the room, gapless from 1.</param>

@@ -1,15 +1,16 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Globalization;
-using ActorCluster.Conferences;
+using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Reads the rooms' rows straight from the journal's table. Thread-safe.</summary>
 internal sealed class RoomJournal : IDisposable
 {
-    private const int RetiredMax = 2 * ChatRoomActor.SnapshotEvery; // More than comes until the next snapshot.
+    private const int RetiredMax = 2 * RoomActor.SnapshotEvery; // More than comes until the next snapshot.
 
     private readonly StoreReader _reader;
     private readonly string _read;
@@ -144,5 +145,5 @@ internal sealed class RoomJournal : IDisposable
 
     private Task<List<(long Seq, StoredEvent Stored)>> RowsAsync(string sql, params (string Name, object Value)[] values) =>
         _reader.ReadAsync(new StoreStatement(sql, [.. values, ("oldest", OldestTicks())]), row =>
-            (row.GetInt64(0), ChatRoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
+            (row.GetInt64(0), RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
 }

@@ -1,6 +1,6 @@
-using ActorCluster.Conferences;
+using ActorCluster.ChatRooms;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>All that is led like a room lies in one name space: public rooms under their names, others behind a mark that nobody can type.</summary>
 internal static class RoomKey

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
+using ActorCluster.Commands;
 using Akka.Actor;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Who on this node follows which room, and who owns it. Thread-safe.</summary>
 internal sealed class RoomListeners

@@ -1,4 +1,6 @@
-namespace ActorCluster.ChatRooms;
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Rooms;
 
 /// <summary>Somebody in a room.</summary>
 /// <param name="User">Who.</param>

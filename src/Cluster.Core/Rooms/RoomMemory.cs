@@ -1,4 +1,8 @@
-namespace ActorCluster.ChatRooms;
+using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+
+namespace ActorCluster.Rooms;
 
 /// <summary>What a room makes of a call.</summary>
 /// <param name="Stored">The effect, to be written before anybody is answered; null for none.</param>

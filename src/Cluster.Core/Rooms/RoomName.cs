@@ -1,3 +1,5 @@
+using ActorCluster.Rooms;
+
 namespace ActorCluster.ChatRooms;
 
 /// <summary>Names of the rooms that are not public, for all calls that take a room. Public ones are called by their name.</summary>

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>One who reads a room's stream at his own pace.</summary>
 internal sealed class RoomReader : IRoomFollower, IDisposable

@@ -1,3 +1,5 @@
+using ActorCluster.Chat;
+
 namespace ActorCluster.ChatRooms;
 
 /// <summary>Why a room refuses; such a command took no effect.</summary>

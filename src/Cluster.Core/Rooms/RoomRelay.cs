@@ -1,7 +1,7 @@
 using System.Numerics;
-using ActorCluster.Conferences;
+using ActorCluster.Commands;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>One room as this node follows it.</summary>
 /// <remarks>Thread-safe.</remarks>

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
+using ActorCluster.Commands;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>All rooms that somebody on this node follows: one subscription per room, however many followers.</summary>
 /// <remarks>Thread-safe.</remarks>

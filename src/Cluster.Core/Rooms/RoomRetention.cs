@@ -1,4 +1,4 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>How much of a room's history is kept.</summary>
 /// <param name="Age">Events may go when they are older; zero keeps them at any age.</param>

@@ -1,6 +1,8 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Statements for the rows that change with a room's events.</summary>
 internal sealed class RoomRows
@@ -59,7 +61,7 @@ internal sealed class RoomRows
 
     /// <summary>A message reads otherwise from now on, in old pages too.</summary>
     public StoreStatement Rewrite(string room, long seq, StoredEvent message) =>
-        new(_rewrite, ("message", ChatRoomWire.Stored(message).Bytes), ("room", RoomJournal.IdOf(room)), ("seq", seq));
+        new(_rewrite, ("message", RoomWire.Stored(message).Bytes), ("room", RoomJournal.IdOf(room)), ("seq", seq));
 
     /// <summary>Somebody has read up to an event.</summary>
     public StoreStatement Read(string room, string user, long seq) => new(_read, ("seq", seq), ("user", user), ("room", RoomJournal.IdOf(room)));

@@ -1,6 +1,6 @@
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Tables that make rooms findable by their people. They change with the events of which they tell. Rooms stand there under the ids of their journals.</summary>
 internal static class RoomSchema

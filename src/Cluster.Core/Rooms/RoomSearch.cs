@@ -1,7 +1,8 @@
 using System.Data.Common;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Finds messages by their text, the newest first. Reads them as they are kept: there is no index to grow old or to be cleared of what was deleted. Thread-safe.</summary>
 internal sealed class RoomSearch(StoreAddress store, StoreReader reader, Func<long> oldest)
@@ -25,7 +26,7 @@ internal sealed class RoomSearch(StoreAddress store, StoreReader reader, Func<lo
         $"""
         SELECT sequence_number, manifest, message FROM {store.Table(JournalSchema.Journal)}
         WHERE persistence_id = @id AND sequence_number < @before AND sequence_number >= @from
-        AND manifest = '{ChatRoomWire.Message}' AND NOT deleted AND created >= @oldest
+        AND manifest = '{RoomWire.Message}' AND NOT deleted AND created >= @oldest
         ORDER BY sequence_number DESC
         """;
 
@@ -46,7 +47,7 @@ internal sealed class RoomSearch(StoreAddress store, StoreReader reader, Func<lo
             var low = Math.Max(from, before - Page);
             var rows = await reader.ReadAsync(
                 new StoreStatement(_read, ("id", RoomJournal.IdOf(room)), ("before", before), ("from", low), ("oldest", oldest())),
-                row => ChatRoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).ToItem(row.GetInt64(0))).ConfigureAwait(false);
+                row => RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).ToItem(row.GetInt64(0))).ConfigureAwait(false);
             foreach (var item in rows)
             {
                 if (item.Event is RoomEvent.Said { IsDeleted: false } said && said.Text.Contains(text, StringComparison.OrdinalIgnoreCase)) found.Add(item);

@@ -1,4 +1,4 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>A room's committed items as one node has them: a window of the newest, gapless, that sessions read by their own cursors.</summary>
 /// <remarks>Not thread-safe. Whatever arrives twice is dropped, whatever is missing is read from the journal. A former owner may speak late: what it says is

@@ -1,8 +1,9 @@
 using System.Globalization;
-using ActorCluster.Downing;
+using ActorCluster.Common;
 using ActorCluster.Leases;
 using ActorCluster.Links;
-using ActorCluster.Shards;
+using ActorCluster.Membership;
+using ActorCluster.Sharding;
 using Akka.Configuration;
 using Akka.Hosting.Logging;
 

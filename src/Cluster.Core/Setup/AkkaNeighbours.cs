@@ -1,4 +1,4 @@
-using ActorCluster.Shards;
+using ActorCluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;

@@ -2,19 +2,22 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using ActorCluster.Backups;
-using ActorCluster.ChatRooms;
+using ActorCluster.Chat;
+using ActorCluster.Commands;
+using ActorCluster.Common;
 using ActorCluster.Conferences;
-using ActorCluster.Controller;
-using ActorCluster.Diagnosis;
+using ActorCluster.Controllers;
+using ActorCluster.Diagnostics;
 using ActorCluster.Downing;
-using ActorCluster.Events;
 using ActorCluster.Import;
+using ActorCluster.Legacy;
 using ActorCluster.Links;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
 using ActorCluster.Presence;
-using ActorCluster.Sessions;
+using ActorCluster.Rooms;
 using ActorCluster.Settings;
+using ActorCluster.Sharding;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.DependencyInjection;
@@ -121,7 +124,7 @@ internal sealed class ClusterNode : INodeView
     public Witnesses? Witnesses { get; private set; }
 
     /// <summary>Null before this node is a member.</summary>
-    public Doctor? Doctor { get; private set; }
+    public NodeDiagnostics? NodeDiagnostics { get; private set; }
 
     /// <summary>How this life ended by itself; null while it has not.</summary>
     public NodeEnd? End => _end;
@@ -235,7 +238,7 @@ internal sealed class ClusterNode : INodeView
         });
         life.StoreWentBack += log.WentBack;
         life.StoreWentBack += Chat.StoreWentBack;
-        Regions.Journal.IsAway = () => life.StoreFault is not null || Doctor is { IsUnfenced: true };
+        Regions.Journal.IsAway = () => life.StoreFault is not null || NodeDiagnostics is { IsUnfenced: true };
         StopInOrder(system, life, host);
         Shards = new ShardCensus(system);
         _life = life;
@@ -251,14 +254,14 @@ internal sealed class ClusterNode : INodeView
         await Duties.EnterAsync(life, log, stop).ConfigureAwait(false);
         await rehearsed.ConfigureAwait(false);
         await Regions.StartAsync(system, services).ConfigureAwait(false);
-        Doctor = new Doctor(
+        NodeDiagnostics = new NodeDiagnostics(
             system, life, Store, [ChatRoomRegion.TypeName, PresenceRegion.TypeName, ConferenceRegion.TypeName],
-            members => SettingsExam.OfAkka(system.Settings.Config, members.Count).Concat(SettingsExam.OfDowning(Options.Downing, Rules.Resolver, members))
+            members => SettingsChecks.OfAkka(system.Settings.Config, members.Count).Concat(SettingsChecks.OfDowning(Options.Downing, Rules.Resolver, members))
                 .Concat(Backups?.Warnings ?? []).Concat(Duties.Warnings).OfType<string>(), log)
         {
             Logged = Doubts,
         };
-        await Doctor.StartAsync(Times.ExaminedEvery).ConfigureAwait(false);
+        await NodeDiagnostics.StartAsync(Times.ExaminedEvery).ConfigureAwait(false);
         Regions.Keep(system, services, life);
         _isTriedOut = await TryOutAsync(life, host).ConfigureAwait(false);
         if (_isTriedOut)
@@ -279,7 +282,7 @@ internal sealed class ClusterNode : INodeView
         if (!ControllerSetups.IsEmpty)
         {
             var scopes = services.GetRequiredService<IServiceScopeFactory>();
-            Controllers = new ControllerHost(ControllerSetups, life, Store, ControllerTimes, scopes, Duties.Chronicle, services.GetRequiredService<ILogger<ControllerHost>>());
+            Controllers = new ControllerHost(ControllerSetups, life, Store, ControllerTimes, scopes, Duties.EventWriter, services.GetRequiredService<ILogger<ControllerHost>>());
         }
         Duties.Serve(life, services, Leave, log);
 
@@ -339,8 +342,8 @@ internal sealed class ClusterNode : INodeView
         Witnesses = new Witnesses(Options.Downing.WitnessList, log);
         system.RegisterOnTermination(Witnesses.Dispose);
         Rules = DowningRules.Of(Options.Downing, own) with { WitnessesSeen = Witnesses.SeenWithin, IsSpared = Options.Downing.Strict ? life => life.Id == Duties.ControllerLife : null };
-        var place = MeetingPlace.At(Store, Times);
-        var self = ActorCluster.Nodes.Life.Of(_cluster!, Options.Node.Name).With(Options);
+        var place = MembershipTable.At(Store, Times);
+        var self = ActorCluster.Membership.Life.Of(_cluster!, Options.Node.Name).With(Options);
         var joining = new Joining(system, _cluster!, place, self, Rules.Shared(Options.Downing), Secret.Marks, Options, warm, Origin!);
         return new NodeLife(system, place, self, joining, Rules, Times, log) { AdmitsOnlyRegistered = true };
     }

@@ -1,9 +1,9 @@
 using ActorCluster.Backups;
-using ActorCluster.ChatRooms;
+using ActorCluster.Common;
 using ActorCluster.Conferences;
-using ActorCluster.Import;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -46,7 +46,7 @@ public static class ClusterNodeExtensions
         return akka
             .AddHocon(AkkaDefaults.For(options), HoconAddMode.Append)
             .WithClusterJournal(node.Store)
-            .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(system, [.. ChatRoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types]))
+            .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(system, [.. RoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types]))
             .AddSetup(node.Ways)
             .WithActors(async (system, _, services) => await node.StartAsync(system, services).ConfigureAwait(false));
     }

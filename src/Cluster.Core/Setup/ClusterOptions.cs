@@ -135,7 +135,7 @@ public sealed class StoreOptions
     /// <c>postgres://chat:...@db1/chat</c>. Its <c>Search Path</c> names the schema, <c>actorcluster</c> by default.</summary>
     public string Postgres { get; set; } = "";
 
-    /// <inheritdoc cref="Persistence.StoreAddress.Reach" />
+    /// <inheritdoc cref="Storage.StoreAddress.Reach" />
     internal Func<Task> Reach { get; set; } = static () => Task.CompletedTask;
 }
 

@@ -1,7 +1,10 @@
 using System.Collections.Immutable;
 using System.Net;
+using ActorCluster.Common;
 using ActorCluster.Media;
+using ActorCluster.Membership;
 using ActorCluster.Placement;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Hosting;
 

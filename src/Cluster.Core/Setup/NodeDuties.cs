@@ -1,15 +1,15 @@
-using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Common;
 using ActorCluster.Controller;
-using ActorCluster.Diagnosis;
+using ActorCluster.Controllers;
 using ActorCluster.Events;
 using ActorCluster.Hooks;
 using ActorCluster.Jobs;
 using ActorCluster.Links;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using ActorCluster.Notifications;
 using ActorCluster.Persistence;
-using ActorCluster.Settings;
-using ActorCluster.Telemetry;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Microsoft.Extensions.Logging;
 
@@ -29,8 +29,8 @@ internal sealed class NodeDuties : IController
     private readonly Script _script;
     private readonly Checkers _checkers;
     private readonly Notifier? _notifier;
-    private readonly Loops _whileServing = new();
-    private readonly Loops _whileAlive = new();
+    private readonly BackgroundLoops _whileServing = new();
+    private readonly BackgroundLoops _whileAlive = new();
     private readonly TaskCompletionSource<JobIntake> _intake = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lazy<Task> _ended;
     private NodeHooks? _hooks;
@@ -40,8 +40,8 @@ internal sealed class NodeDuties : IController
     public NodeDuties(ClusterNode node)
     {
         (_node, _options, Desk, _ledger) = (node, node.Options, new StoreLine(node.Store), new StoreLine(node.Store));
-        (Chronicle, _script) = (new Chronicle(node.Store, Desk), new Script(_options.Node.Name, _options.Hooks.Timeout));
-        _checkers = new Checkers(_options.Node.Name, [.. _options.Checkers.Select(c => new Checker(c.Key, c.Value, _script, node.Store))], Chronicle);
+        (EventWriter, _script) = (new EventWriter(node.Store, Desk), new Script(_options.Node.Name, _options.Hooks.Timeout));
+        _checkers = new Checkers(_options.Node.Name, [.. _options.Checkers.Select(c => new Checker(c.Key, c.Value, _script, node.Store))], EventWriter);
         if (_options.Notify.IsOn) _notifier = new Notifier(_options.Notify, Desk, TimeProvider.System);
         _ended = new Lazy<Task>(EndOnceAsync);
     }
@@ -52,7 +52,7 @@ internal sealed class NodeDuties : IController
     /// <summary>For what people ask and are told, so that no work waits behind it.</summary>
     public StoreLine Desk { get; }
 
-    public Chronicle Chronicle { get; }
+    public EventWriter EventWriter { get; }
 
     public Meters Meters { get; } = new();
 
@@ -86,7 +86,7 @@ internal sealed class NodeDuties : IController
     /// <summary>Before the store is asked: the hook may mount it.</summary>
     /// <exception cref="ClusterStartException">The hook has failed.</exception>
     public Task StartAsync(ILogger log, CancellationToken stop) =>
-        (_hooks = new NodeHooks(_options.Hooks, _script, text => Chronicle.Tell(ClusterEvent.New(ClusterEvent.Checker, _options.Node.Name, text)), log)).StartAsync(stop);
+        (_hooks = new NodeHooks(_options.Hooks, _script, text => EventWriter.Tell(ClusterEvent.New(ClusterEvent.Checker, _options.Node.Name, text)), log)).StartAsync(stop);
 
     /// <inheritdoc cref="Checkers.PassAsync" />
     public Task PassCheckersAsync(Action<string> waits, CancellationToken stop) => _checkers.PassAsync(waits, stop);
@@ -95,7 +95,7 @@ internal sealed class NodeDuties : IController
     public void Live(NodeLife life, ILogger log)
     {
         if (_options.Downing.Strict) return;
-        _whileAlive.Start((Detours = new Detours(life, _node.Ways, _node.Ways.Transport!, _options.Downing.Heartbeat, Chronicle.Tell, log)).RunAsync, log);
+        _whileAlive.Start((Detours = new Detours(life, _node.Ways, _node.Ways.Transport!, _options.Downing.Heartbeat, EventWriter.Tell, log)).RunAsync, log);
     }
 
     /// <summary>The node is in, and has no regions yet: it brings its settings, and gets the cluster's.</summary>
@@ -105,7 +105,7 @@ internal sealed class NodeDuties : IController
         for (var counts = life.Roster.Live; !life.Ended.IsCompleted && (Brought(counts) != counts || life.Roster.Live.Version < counts.Version);)
         {
             try { counts = await Desk.TransactAsync(db => new SettingTable(Desk.Store, db).ChangeAsync(Brought)).ConfigureAwait(false); }
-            catch (StoreAwayException) { } // The life says so.
+            catch (StoreUnavailableException) { } // The life says so.
             life.Wake();
             await Task.Delay(AgainAfter, stop).ConfigureAwait(false);
         }
@@ -113,8 +113,8 @@ internal sealed class NodeDuties : IController
         await _checkers.DrainAsync(life, new Drains(_node, TimeProvider.System), stop).ConfigureAwait(false);
         var intake = new JobIntake(_ledger, () => life.Roster, JobKinds.Keys, () => _worker?.Wake());
         _whileAlive.Start(intake.RunAsync, log);
-        _whileAlive.Start(Chronicle.RunAsync, log);
-        if (_node.Origin is { } origin && origin.Here != origin.Before) Chronicle.Note(db => origin.WriteAsync(db, _node.Store));
+        _whileAlive.Start(EventWriter.RunAsync, log);
+        if (_node.Origin is { } origin && origin.Here != origin.Before) EventWriter.Note(db => origin.WriteAsync(db, _node.Store));
         _intake.SetResult(intake);
 
         LiveSettings Brought(LiveSettings settings) => settings.Joined(life.Roster.Cluster, life.Self.Name, own);
@@ -126,10 +126,10 @@ internal sealed class NodeDuties : IController
         _whileServing.Start(stop => _checkers.RunAsync(life, new Drains(_node, TimeProvider.System), leave, stop), log);
         _whileServing.Start(stop => _node.Regions.ExpireAsync(life, log, stop), log);
         _whileServing.Start(new WriteWatch(JournalStore.Of(_node.System!), life.Self.Name, log).RunAsync, log);
-        if (_notifier is not null) _whileServing.Start(stop => _notifier.WatchStoreAsync(life, IsFirstToTell, Chronicle, stop), log);
+        if (_notifier is not null) _whileServing.Start(stop => _notifier.WatchStoreAsync(life, IsFirstToTell, EventWriter, stop), log);
         if (JobKinds.Count > 0) _whileServing.Start((_worker = new JobWorker(life, _ledger, JobKinds, () => ControllerLife, services, Meters)).RunAsync, log);
         Meters.Show("node.serving", "node", "1 while this node is a member and has the store.", () => _node.State == HostState.Serving ? 1 : 0);
-        Meters.Show("node.findings", "finding", "Faults and warnings of the doctor.", () => _node.Doctor?.Findings.Length ?? 0);
+        Meters.Show("node.findings", "finding", "Faults and warnings of the doctor.", () => _node.NodeDiagnostics?.Findings.Length ?? 0);
         Meters.Show("members.heard", "node", "Members that this node hears, itself too.", () => life.Roster.In.Count(life.IsHeard));
         Meters.Show("controllers.held", "controller", "Controllers that run here.", () => _node.Controllers?.Rows.Count(row => row.Life == life.Self.Id) ?? 0);
         Meters.Show("jobs.queued", "job", "Jobs that wait; told by the controller's node.", () => _scheduler?.Queued ?? 0);

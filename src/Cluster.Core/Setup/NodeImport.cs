@@ -1,8 +1,9 @@
 using System.Net.NetworkInformation;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
+using ActorCluster.Import;
 using Microsoft.Extensions.Configuration;
 
-namespace ActorCluster.Import;
+namespace ActorCluster.Hosting;
 
 /// <summary>Imported files as a starting node takes them: over the program's defaults, and under the section.</summary>
 internal static class NodeImport

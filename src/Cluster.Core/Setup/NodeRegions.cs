@@ -1,12 +1,15 @@
-using ActorCluster.ChatRooms;
+using ActorCluster.Chat;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
 using ActorCluster.Media.Janus;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Placement;
 using ActorCluster.Presence;
-using ActorCluster.Shards;
+using ActorCluster.Rooms;
+using ActorCluster.Sharding;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -17,14 +20,14 @@ namespace ActorCluster.Hosting;
 internal sealed class NodeRegions
 {
     private readonly ClusterNode _node;
-    private readonly ChatRoomSettings _settings;
+    private readonly RoomSettings _settings;
     private readonly PresenceStore _presence;
     private volatile MediaKeeper? _media;
 
     public NodeRegions(ClusterNode node)
     {
         (_node, Journal, _presence) = (node, new RoomJournal(node.Store, node.Options.Retention.JournalAge), new PresenceStore(node.Store));
-        _settings = new ChatRoomSettings
+        _settings = new RoomSettings
         {
             AskTimeout = node.Options.Limits.AskTimeout,
             PassivateAfter = node.Options.Limits.PassivateAfter,
@@ -51,12 +54,12 @@ internal sealed class NodeRegions
     public PlacedShards NewPlacement(ShardHomes? homes = null) => new(() => _node.Life?.Roster ?? Roster.Empty, TimeProvider.System, homes);
 
     /// <summary>While the node joins.</summary>
-    public Task RehearseAsync(ActorSystem system) => HasChatRooms ? Rehearsal.RunAsync(system, OwnRoom, Journal) : Task.CompletedTask;
+    public Task RehearseAsync(ActorSystem system) => HasChatRooms ? RoomWarmUp.RunAsync(system, OwnRoom, Journal) : Task.CompletedTask;
 
     /// <summary>The node is a member.</summary>
     public async Task StartAsync(ActorSystem system, IDependencyResolver services)
     {
-        var homes = new ShardHomes(_node.Store, _node.Duties.Chronicle);
+        var homes = new ShardHomes(_node.Store, _node.Duties.EventWriter);
         Chat.Start(
             system,
             HasChatRooms ? await ChatRoomRegion.StartAsync(system, _settings, Journal, NewPlacement(homes), Chat.Notice).ConfigureAwait(false) : null,

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
 
-namespace ActorCluster.Shards;
+namespace ActorCluster.Sharding;
 
 /// <summary>Gives a region's coordinator what <see cref="ShardSpread"/> says. Each node has one, so orders hold wherever the coordinator is.</summary>
 /// <param name="roster">What the store says of the nodes.</param>

@@ -3,7 +3,7 @@ using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Sharding;
 
 /// <summary>Which node has how many shards, as the regions said when somebody asked last. Asking takes no time; the answer is from a second ago.</summary>
 internal sealed class ShardCensus(ActorSystem system)

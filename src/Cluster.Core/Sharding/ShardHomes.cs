@@ -1,13 +1,13 @@
 using ActorCluster.Events;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
 using ActorCluster.Settings;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Shards;
+namespace ActorCluster.Sharding;
 
 /// <summary>Keeps <see cref="HomeTable"/> as the coordinator of rooms sees it, up to two seconds behind. The next coordinator makes up for what one did not write.</summary>
 /// <remarks>Not thread-safe.</remarks>
-internal sealed class ShardHomes(StoreAddress store, Chronicle chronicle)
+internal sealed class ShardHomes(StoreAddress store, EventWriter chronicle)
 {
     private HashSet<(string Shard, long Life)> _noted = [];
 

@@ -1,4 +1,4 @@
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
@@ -6,7 +6,7 @@ using Akka.Cluster.Tools.Singleton;
 using Akka.Configuration;
 using Akka.DistributedData;
 
-namespace ActorCluster.Shards;
+namespace ActorCluster.Sharding;
 
 /// <summary>How shard regions are set up here.</summary>
 internal static class ShardRegions

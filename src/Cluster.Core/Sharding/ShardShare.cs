@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Akka.Actor;
 
-namespace ActorCluster.Shards;
+namespace ActorCluster.Sharding;
 
 /// <summary>What one node has of a region's shards.</summary>
 /// <param name="Region">The region's actor there.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace ActorCluster.Shards;
+namespace ActorCluster.Sharding;
 
 /// <summary>Where shards belong: each node has as many as its capacity is worth, and one that drains has none.</summary>
 internal static class ShardSpread

@@ -1,11 +1,11 @@
-using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Common;
+using ActorCluster.Membership;
 using Akka.Cluster;
 
 namespace ActorCluster.Standalone;
 
 /// <summary>Writes into the store that a node has joined by means of its own, unless another cluster is there.</summary>
-internal sealed class Entering(Cluster cluster, MeetingPlace place, Life self, SharedSettings settings, NodeTimes times) : IJoining
+internal sealed class Entering(Cluster cluster, MembershipTable place, Life self, SharedSettings settings, NodeTimes times) : IJoining
 {
     private TimeSpan? _missesSince;
 

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using Akka.Configuration;
 using Microsoft.Extensions.Configuration;
 

@@ -1,8 +1,7 @@
 using System.Diagnostics;
-using ActorCluster.Diagnosis;
-using ActorCluster.Downing;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
@@ -47,7 +46,7 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
                 isTold = true;
             }, _stop.Token).ConfigureAwait(false);
             using var witnesses = new Witnesses(options.Downing.WitnessList, _log);
-            var (place, self) = (MeetingPlace.At(store, _times), Life.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}"));
+            var (place, self) = (MembershipTable.At(store, _times), Life.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}"));
             var entering = new Entering(cluster, place, self, rules.Shared(options.Downing), _times);
             await using var life = _life = new NodeLife(_system, place, self, entering, rules with { WitnessesSeen = witnesses.SeenWithin }, _times, _log);
             life.Start();
@@ -87,7 +86,7 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
     /// <summary>A plain system has no doctor.</summary>
     private void WarnOfSettings(List<Life> members)
     {
-        foreach (var danger in SettingsExam.OfDowning(options.Downing, rules.Resolver, members).Append(SettingsExam.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count)))
+        foreach (var danger in SettingsChecks.OfDowning(options.Downing, rules.Resolver, members).Append(SettingsChecks.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count)))
             if (danger is not null && _told.Add(danger)) _log.Found(LogLevel.Warning, danger);
     }
 

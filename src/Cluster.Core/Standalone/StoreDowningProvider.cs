@@ -1,5 +1,5 @@
 using ActorCluster.Downing;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;

@@ -1,7 +1,7 @@
+using ActorCluster.Common;
 using ActorCluster.Hosting;
-using ActorCluster.Persistence;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Storage;
 
 /// <summary>Which store a node has used, kept in its data folder: a slip in the settings must not begin an empty history beside the real one.</summary>
 /// <param name="data">The data folder; nodes of one store may share it.</param>

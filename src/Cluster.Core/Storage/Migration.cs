@@ -1,4 +1,4 @@
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>One step of a feature's schema. A released migration never changes.</summary>
 /// <param name="Feature">Whose tables it concerns.</param>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>Applies the migrations that a database lacks, and records them there.</summary>
 internal static partial class Migrations

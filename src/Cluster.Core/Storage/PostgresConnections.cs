@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>All connections of one node to PostgreSQL: one bounded pool for reads, and sessions that are held for one purpose each. Thread-safe.</summary>
 internal sealed class PostgresConnections(string connectionString, string schema) : IDisposable

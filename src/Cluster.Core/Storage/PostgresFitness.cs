@@ -1,7 +1,6 @@
 using ActorCluster.Hosting;
-using ActorCluster.Persistence;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Storage;
 
 /// <summary>Refuses a PostgreSQL setup on which a node would seem to work and would not.</summary>
 internal static class PostgresFitness

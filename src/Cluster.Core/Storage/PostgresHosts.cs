@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>Chooses the host of a connection string that takes writes, and keeps it until it fails. Thread-safe.</summary>
 /// <remarks>

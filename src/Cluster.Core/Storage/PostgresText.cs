@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Npgsql;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Storage;
 
 /// <summary>Reads a connection string in Npgsql's form, or in one of libpq's two: a URL, or <c>key=value</c> separated by spaces.</summary>
 /// <remarks>No message quotes the text or a value in it, since any part may be a password.</remarks>

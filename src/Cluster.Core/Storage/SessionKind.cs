@@ -1,4 +1,4 @@
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>What a database session is for, and the limits that follow from it.</summary>
 /// <param name="Name">Shown in <c>pg_stat_activity</c>.</param>

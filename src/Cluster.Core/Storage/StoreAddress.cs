@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>The one database that a cluster needs.</summary>
 /// <param name="IsPostgres">PostgreSQL, for nodes on several machines; else SQLite, for those of one.</param>

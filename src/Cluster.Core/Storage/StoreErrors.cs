@@ -3,7 +3,7 @@ using System.Net.Sockets;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>Tells errors of the database that pass from those that a retry does not change.</summary>
 internal static class StoreErrors

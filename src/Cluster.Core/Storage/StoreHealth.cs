@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using ActorCluster.Persistence;
 
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>What has happened to this node's real writes and reads. A heartbeat may succeed while they fail. Thread-safe.</summary>
 internal sealed class StoreHealth

@@ -1,6 +1,4 @@
-using ActorCluster.Nodes;
-
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>A connection of one's own, made anew after a failure. Thread-safe: one call at a time.</summary>
 /// <param name="store">To which.</param>
@@ -14,7 +12,7 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
 
     public StoreAddress Store => store;
 
-    /// <exception cref="StoreAwayException">The store did not answer.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer.</exception>
     public async Task<T> ReadAsync<T>(Func<StoreSession, Task<T>> call)
     {
         await _turn.WaitAsync().ConfigureAwait(false);
@@ -25,11 +23,11 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
             if (_session is { IsUsable: false }) await CloseAsync().ConfigureAwait(false);
             return await call(_session ?? await OpenAsync().ConfigureAwait(false)).ConfigureAwait(false);
         }
-        catch (Exception cause) when (StoreAwayException.IsCause(cause))
+        catch (Exception cause) when (StoreUnavailableException.IsCause(cause))
         {
             store.Health.Saw(cause);
             await CloseAsync().ConfigureAwait(false);
-            throw new StoreAwayException(cause.Message, cause);
+            throw new StoreUnavailableException(cause.Message, cause);
         }
         finally
         {
@@ -38,7 +36,7 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
         }
     }
 
-    /// <exception cref="StoreAwayException">The store did not answer; it may be written.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
     public Task<T> WriteAsync<T>(Func<StoreSession, Task<T>> call) => ReadAsync(async db =>
     {
         await _writers.EnterAsync().ConfigureAwait(false);
@@ -46,7 +44,7 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
     });
 
     /// <summary>All of it or nothing. On SQLite nobody else writes meanwhile.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; it may be written.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
     public Task<T> TransactAsync<T>(Func<StoreSession, Task<T>> work) => WriteAsync(db => Task.Run(async () => // On a thread that SQLite's driver may block.
     {
         await using var transaction = await db.BeginAsync().ConfigureAwait(false);

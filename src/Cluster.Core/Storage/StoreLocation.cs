@@ -1,9 +1,9 @@
 using System.Data.Common;
 using System.Text.RegularExpressions;
-using ActorCluster.Persistence;
+using ActorCluster.Hosting;
 using Microsoft.Data.Sqlite;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Storage;
 
 /// <summary>Reads <see cref="StoreOptions"/>. No message quotes a connection string.</summary>
 internal static partial class StoreLocation

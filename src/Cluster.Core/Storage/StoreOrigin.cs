@@ -1,7 +1,7 @@
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
 using Microsoft.Data.Sqlite;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Storage;
 
 /// <summary>Where a database was last served. The record travels with every copy, so it differs from where the copy is.</summary>
 /// <param name="Here">Where this database is.</param>
@@ -28,7 +28,7 @@ internal sealed record StoreOrigin(string Here, string? Before)
     /// <summary>The same for all nodes of one database, whichever address they reach it by.</summary>
     public static async Task<string> PlaceOfAsync(StoreSession db, StoreAddress store)
     {
-        if (!store.IsPostgres) return SqliteMeetingPlace.RealPathOf(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource);
+        if (!store.IsPostgres) return SqliteMembershipTable.RealPathOf(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource);
         var server = await db.AskAsync("SELECT has_function_privilege('pg_control_system()', 'EXECUTE')").ConfigureAwait(false) is true
             ? await db.AskAsync("SELECT CAST(system_identifier AS text) FROM pg_control_system()").ConfigureAwait(false)
             : "";

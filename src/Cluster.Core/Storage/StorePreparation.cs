@@ -1,18 +1,19 @@
 using System.Data.Common;
+using ActorCluster.Admin;
 using ActorCluster.Backups;
-using ActorCluster.ChatRooms;
-using ActorCluster.Diagnosis;
+using ActorCluster.Diagnostics;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
-using ActorCluster.Operating;
+using ActorCluster.Legacy;
+using ActorCluster.Membership;
 using ActorCluster.Persistence;
-using ActorCluster.Persistence.Former;
 using ActorCluster.Placement;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Storage;
 
 /// <summary>
 /// Migrates the schema before anything else looks at the store, one node at a time: of twelve that start at once on an empty database, eleven

@@ -2,7 +2,7 @@ using System.Data.Common;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>Reads the store beside whoever writes it; on PostgreSQL through the node's pool. Thread-safe.</summary>
 /// <param name="store">Which.</param>

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Npgsql;
 
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>Runs statements on one connection, the same way on both databases. One call at a time.</summary>
 /// <remarks>

@@ -1,6 +1,6 @@
 using System.Data.Common;
 
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>A statement with its values.</summary>
 /// <param name="Sql">With parameters <c>@name</c>.</param>

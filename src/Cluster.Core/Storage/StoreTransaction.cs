@@ -1,4 +1,4 @@
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>A transaction that is rolled back unless it is committed. Unlike the driver's own, it never cancels its commit.</summary>
 internal sealed class StoreTransaction(StoreSession db) : IAsyncDisposable

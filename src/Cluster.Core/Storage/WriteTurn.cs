@@ -1,4 +1,4 @@
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>A turn among the writers of an SQLite file, for whoever must decide something soon: SQLite itself lets him in by chance, between two writers that follow each other closely. PostgreSQL needs none.</summary>
 /// <remarks>One user at a time.</remarks>

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Microsoft.Data.Sqlite;
 using Microsoft.Win32.SafeHandles;
 
-namespace ActorCluster.Persistence;
+namespace ActorCluster.Storage;
 
 /// <summary>A file that writers of one database lock before they begin: the kernel queues them, so that none starves as it would under SQLite's own back-off.</summary>
 /// <remarks>Only evenness rests on it, never safety: whoever writes without it is still kept apart by SQLite's lock. A process that dies gives it back.

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ActorCluster.ChatRooms;
+using ActorCluster.Admin;
+using ActorCluster.Commands;
 using ActorCluster.Jobs;
-using ActorCluster.Nodes;
-using ActorCluster.Operating;
+using ActorCluster.Storage;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway.Centre;
@@ -51,10 +51,10 @@ internal static class CentreCalls
         {
             await serve((string)context.Request.RouteValues["name"]!).ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is ArgumentException or StoreAwayException or JobException or HostException)
+        catch (Exception cause) when (cause is ArgumentException or StoreUnavailableException or JobException or HostException)
         {
             var status = cause is ArgumentException ? StatusCodes.Status400BadRequest : StatusCodes.Status503ServiceUnavailable;
-            await AnswerAsync(context, status, new Outcome(false, cause is StoreAwayException ? $"The store does not answer: {cause.Message}" : cause.Message)).ConfigureAwait(false);
+            await AnswerAsync(context, status, new Outcome(false, cause is StoreUnavailableException ? $"The store does not answer: {cause.Message}" : cause.Message)).ConfigureAwait(false);
         }
     }
 }

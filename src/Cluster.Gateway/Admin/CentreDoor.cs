@@ -1,4 +1,4 @@
-using ActorCluster.Operating;
+using ActorCluster.Admin;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Authorization.Policy;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorCluster.Operating;
+using ActorCluster.Admin;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway.Centre;

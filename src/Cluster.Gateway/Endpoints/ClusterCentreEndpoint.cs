@@ -1,6 +1,5 @@
+using ActorCluster.Admin;
 using ActorCluster.Gateway.Centre;
-using ActorCluster.Hosting;
-using ActorCluster.Operating;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
-using ActorCluster.ChatRooms;
+using ActorCluster.Admin;
+using ActorCluster.Commands;
 using ActorCluster.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;

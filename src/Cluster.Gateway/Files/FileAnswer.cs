@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
-using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using ActorCluster.ChatRooms;
-using ActorCluster.Nodes;
+using ActorCluster.Commands;
+using ActorCluster.Membership;
+using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Net.Http.Headers;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Gateway;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using ActorCluster.Nodes;
-using ActorCluster.Operating;
+using ActorCluster.Admin;
+using ActorCluster.Storage;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -36,7 +36,7 @@ internal static class OperatorRoute
     public static async Task<T> AuditedAsync<T>(HttpContext context, string what, Func<Task<T>> act, Func<T, Outcome> outcomeOf, Func<string, T> notDone)
     {
         try { return await (context.RequestServices.GetService<Audit>()?.RunAsync(Who(context, UserOf(context)), what, act, outcomeOf) ?? act()).ConfigureAwait(false); }
-        catch (StoreAwayException away) { return notDone($"The store does not answer: {away.Message} Ask again; a repeat does no harm."); }
+        catch (StoreUnavailableException away) { return notDone($"The store does not answer: {away.Message} Ask again; a repeat does no harm."); }
     }
 
     /// <summary>Null when it is no such object, or too long.</summary>

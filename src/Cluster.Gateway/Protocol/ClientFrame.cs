@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,9 +1,12 @@
 using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,8 +1,8 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Text;
-using ActorCluster.ChatRooms;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

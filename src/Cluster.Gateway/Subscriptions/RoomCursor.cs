@@ -1,4 +1,4 @@
-using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -2,10 +2,11 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.WebSockets;
-using ActorCluster.ChatRooms;
-using ActorCluster.Conferences;
+using ActorCluster.Admin;
+using ActorCluster.Commands;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
-using ActorCluster.Telemetry;
+using ActorCluster.Rooms;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Gateway;

@@ -1,6 +1,8 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,4 +1,6 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,5 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,5 +1,5 @@
 using System.Net.WebSockets;
-using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

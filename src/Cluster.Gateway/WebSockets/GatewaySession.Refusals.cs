@@ -1,6 +1,7 @@
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Conferences;
-using ActorCluster.Presence;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,5 +1,6 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Conferences;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -3,7 +3,8 @@ using System.Net;
 using System.Net.WebSockets;
 using System.Security.Cryptography;
 using ActorCluster.ChatRooms;
-using ActorCluster.Conferences;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Gateway;

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Sample.SignIn;
 

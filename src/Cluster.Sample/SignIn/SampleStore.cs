@@ -1,4 +1,4 @@
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Sample.SignIn;

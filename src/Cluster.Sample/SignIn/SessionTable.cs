@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Sample.SignIn;
 

@@ -1,3 +1,4 @@
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 
 namespace ActorCluster.Sample.SignIn;

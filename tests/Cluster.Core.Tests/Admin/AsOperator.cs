@@ -1,6 +1,6 @@
-using ActorCluster.Operating;
+using ActorCluster.Admin;
 
-namespace ActorCluster.Tests.Operating;
+namespace ActorCluster.Tests.Admin;
 
 /// <summary>What tool and control centre do; arguments are <c>name=value</c>.</summary>
 internal static class AsOperator

@@ -1,12 +1,13 @@
+using ActorCluster.Admin;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
-using ActorCluster.Operating;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Jobs;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Storage;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Operating;
+namespace ActorCluster.Tests.Admin;
 
 public sealed class OperatorTests(ITestOutputHelper output)
 {

@@ -1,6 +1,6 @@
-using ActorCluster.Operating;
+using ActorCluster.Admin;
 
-namespace ActorCluster.Tests.Operating;
+namespace ActorCluster.Tests.Admin;
 
 public sealed class ToolTokenTests
 {

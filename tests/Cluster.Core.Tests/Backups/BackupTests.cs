@@ -1,10 +1,10 @@
 using ActorCluster.Backups;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
+using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
-using ActorCluster.Tests.Operating;
-using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Backups;

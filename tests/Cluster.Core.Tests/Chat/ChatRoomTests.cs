@@ -1,6 +1,8 @@
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Chat;
 
 public class ChatRoomTests
 {

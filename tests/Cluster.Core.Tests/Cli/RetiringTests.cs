@@ -1,5 +1,5 @@
+using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Hosting;
-using ActorCluster.Tests.Operating;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Cli;

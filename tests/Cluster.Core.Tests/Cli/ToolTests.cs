@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using ActorCluster.Cli;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 using ActorCluster.Tests.Hosting;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Storage;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Cli;

@@ -1,12 +1,14 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Nodes;
+using ActorCluster.Commands;
+using ActorCluster.Membership;
 using ActorCluster.Presence;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Rooms;
+using ActorCluster.Tests.Storage;
 using Akka.Actor;
 using Akka.TestKit.Xunit2;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Commands;
 
 /// <summary>What a node makes of rooms that answer late, wrongly or not at all; the test plays the rooms.</summary>
 public sealed class ChatHostTests : TestKit
@@ -20,7 +22,7 @@ public sealed class ChatHostTests : TestKit
         : base("akka { actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }", "test", output)
     {
         _journal = new RoomJournal(_store.Address);
-        _host = new ChatHost(new Served(), new ChatRoomSettings { AskTimeout = TimeSpan.FromSeconds(2), CallsPerRoomMax = 3 }, _journal);
+        _host = new ChatHost(new Served(), new RoomSettings { AskTimeout = TimeSpan.FromSeconds(2), CallsPerRoomMax = 3 }, _journal);
     }
 
     [Fact]

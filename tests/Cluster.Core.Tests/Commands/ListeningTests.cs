@@ -1,7 +1,8 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Rooms;
+using ActorCluster.Tests.Storage;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Commands;
 
 public sealed class ListeningTests
 {

@@ -1,6 +1,6 @@
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 
-namespace ActorCluster.Tests.Hosting;
+namespace ActorCluster.Tests.Common;
 
 public sealed class NodeLinkTests
 {

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 
-namespace ActorCluster.Tests.Hosting;
+namespace ActorCluster.Tests.Common;
 
 public sealed class ThreadPoolGuardTests
 {

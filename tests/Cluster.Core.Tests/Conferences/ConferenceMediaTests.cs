@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;
 using ActorCluster.Media;

@@ -1,9 +1,10 @@
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;
 using ActorCluster.Media;
 using ActorCluster.Placement;
+using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Hosting;
-using ActorCluster.Tests.Operating;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
 

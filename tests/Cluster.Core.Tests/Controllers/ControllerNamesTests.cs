@@ -1,10 +1,11 @@
 using ActorCluster.Controller;
+using ActorCluster.Controllers;
 using ActorCluster.Hosting;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 public sealed class ControllerNamesTests
 {

@@ -1,9 +1,10 @@
 using ActorCluster.Controller;
+using ActorCluster.Controllers;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using ActorCluster.Settings;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 public sealed class ControllerPlanTests
 {

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using ActorCluster.Controller;
-using ActorCluster.Tests.Nodes;
+using ActorCluster.Controllers;
+using ActorCluster.Tests.Membership;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 /// <summary>What a host does about a controller, as a table. Members are ann, bob and carl, the oldest first; term 7 is the last that began.</summary>
 public sealed class ControllerRuleTests

@@ -1,14 +1,14 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorCluster.ChatRooms;
 using ActorCluster.Controller;
-using ActorCluster.Downing;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Controllers;
+using ActorCluster.Legacy;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 /// <summary>One controller on one node, without the node around it.</summary>
 public sealed class ControllerSeatTests : IAsyncLifetime
@@ -18,7 +18,7 @@ public sealed class ControllerSeatTests : IAsyncLifetime
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-seat-");
     private readonly ServiceProvider _services = new ServiceCollection().AddScoped<Script>().AddSingleton<Course>().BuildServiceProvider();
-    private MeetingPlace _place = null!;
+    private MembershipTable _place = null!;
     private ControllerStore _rows = null!;
     private ControllerSeat _seat = null!;
 
@@ -28,7 +28,7 @@ public sealed class ControllerSeatTests : IAsyncLifetime
     {
         var store = new StoreAddress(false, $"Data Source={Path.Combine(_folder.FullName, "store.db")};Pooling=False", "");
         await StorePreparation.RunAsync(store, FormerRoom.All(store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
-        (_place, _rows) = (new SqliteMeetingPlace(store), new ControllerStore(store));
+        (_place, _rows) = (new SqliteMembershipTable(store), new ControllerStore(store));
         await _place.RegisterAsync(s_ann);
         await _place.FoundAsync("c1", "", "mark");
         await _place.EnterAsync("c1", "mark");

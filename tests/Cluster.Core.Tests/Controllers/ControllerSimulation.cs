@@ -1,9 +1,10 @@
 using System.Globalization;
 using ActorCluster.Controller;
-using ActorCluster.Nodes;
-using ActorCluster.Tests.Nodes;
+using ActorCluster.Controllers;
+using ActorCluster.Membership;
+using ActorCluster.Tests.Membership;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 /// <summary>Three hosts and a store in a time of their own: a minute with faults, and half a minute without.</summary>
 internal sealed class ControllerSimulation

@@ -1,4 +1,4 @@
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 /// <summary>The rule on hosts whose clocks drift, whose calls take any time or get no answer, and that freeze, die and come back.</summary>
 public sealed class ControllerSimulationTests

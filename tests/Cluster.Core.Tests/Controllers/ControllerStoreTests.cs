@@ -1,11 +1,10 @@
-using ActorCluster.ChatRooms;
-using ActorCluster.Controller;
-using ActorCluster.Downing;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Controllers;
+using ActorCluster.Legacy;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 /// <summary>What hosts may rely on when they take a controller's row; each database has a class that names it.</summary>
 public abstract class ControllerStoreTests : IAsyncLifetime
@@ -28,9 +27,9 @@ public abstract class ControllerStoreTests : IAsyncLifetime
         foreach (var open in _open) await open.DisposeAsync();
     }
 
-    private (ControllerStore Rows, MeetingPlace Place, Life Life) Ann { get; set; }
+    private (ControllerStore Rows, MembershipTable Place, Life Life) Ann { get; set; }
 
-    private (ControllerStore Rows, MeetingPlace Place, Life Life) Bob { get; set; }
+    private (ControllerStore Rows, MembershipTable Place, Life Life) Bob { get; set; }
 
     [Fact]
     public async Task Of_two_that_take_the_same_row_one_gets_it_and_each_term_has_a_higher_number()
@@ -112,7 +111,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
         Assert.Equal(0, (await SeenAsync()).Token);
     }
 
-    private protected abstract MeetingPlace NewPlace();
+    private protected abstract MembershipTable NewPlace();
 
     private protected abstract Task DropAsync(string sql);
 
@@ -121,7 +120,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
 
     private async Task<ControllerRow> SeenAsync() => (await Bob.Rows.ReadAsync()).Single();
 
-    private async Task<(ControllerStore, MeetingPlace, Life)> MemberAsync(string name, long id)
+    private async Task<(ControllerStore, MembershipTable, Life)> MemberAsync(string name, long id)
     {
         var (place, rows, life) = (NewPlace(), new ControllerStore(Store), new Life { Id = id, Name = name, Address = $"akka.ssl.tcp://collab@{name}:8091", Uid = (int)id });
         _open.AddRange([place, rows]);

@@ -6,7 +6,7 @@ using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 /// <summary>Controllers as programs have them, on real nodes.</summary>
 public sealed class ControllerTests(ITestOutputHelper output)

@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using ActorCluster.Controller;
+using ActorCluster.Controllers;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 public sealed class ControllerWorkTests
 {

@@ -1,8 +1,8 @@
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 public sealed class PostgresControllerStoreTests(PostgresServer server) : ControllerStoreTests, IClassFixture<PostgresServer>
 {
@@ -10,7 +10,7 @@ public sealed class PostgresControllerStoreTests(PostgresServer server) : Contro
 
     private protected override StoreAddress Store => new(true, server.ConnectionString, _schema);
 
-    private protected override MeetingPlace NewPlace() => new PostgresMeetingPlace(Store, NodeTimes.Default);
+    private protected override MembershipTable NewPlace() => new PostgresMembershipTable(Store, NodeTimes.Default);
 
     private protected override Task DropAsync(string sql)
     {

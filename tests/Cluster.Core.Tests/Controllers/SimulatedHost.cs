@@ -1,6 +1,6 @@
-using ActorCluster.Controller;
+using ActorCluster.Controllers;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 /// <summary>One process after the other of a node, with a clock that runs at a pace of its own.</summary>
 internal sealed class SimulatedHost(string name, long life, double pace, double clock)

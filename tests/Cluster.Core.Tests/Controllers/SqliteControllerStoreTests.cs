@@ -1,8 +1,8 @@
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 public sealed class SqliteControllerStoreTests : ControllerStoreTests
 {
@@ -16,7 +16,7 @@ public sealed class SqliteControllerStoreTests : ControllerStoreTests
         _folder.Delete(recursive: true);
     }
 
-    private protected override MeetingPlace NewPlace() => new SqliteMeetingPlace(Store);
+    private protected override MembershipTable NewPlace() => new SqliteMembershipTable(Store);
 
     private protected override async Task DropAsync(string sql)
     {

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using ActorCluster.Controller;
-using ActorCluster.Tests.Nodes;
+using ActorCluster.Controllers;
+using ActorCluster.Tests.Membership;
 
-namespace ActorCluster.Tests.Controller;
+namespace ActorCluster.Tests.Controllers;
 
 public sealed class SwitchRuleTests
 {

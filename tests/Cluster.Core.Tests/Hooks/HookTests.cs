@@ -1,8 +1,9 @@
 using System.Diagnostics;
+using ActorCluster.Admin;
+using ActorCluster.Common;
 using ActorCluster.Hooks;
-using ActorCluster.Hosting;
+using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Hosting;
-using ActorCluster.Tests.Operating;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Hooks;

@@ -1,4 +1,5 @@
 using System.Text;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 using ActorCluster.Import;
 using ActorCluster.Tests.Cli;

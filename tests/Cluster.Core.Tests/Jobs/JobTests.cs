@@ -2,12 +2,12 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Hosting;
-using ActorCluster.Tests.Operating;
-using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Jobs;
@@ -91,7 +91,7 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
 
         await ann.StopAsync();
         await using var line = await LineAsync();
-        Assert.Equal(JobState.Queued, (await line.ReadAsync(db => new JobLedger(line.Store, db).FindAsync(job.Id)))!.State);
+        Assert.Equal(JobState.Queued, (await line.ReadAsync(db => new JobTable(line.Store, db).FindAsync(job.Id)))!.State);
     }
 
     [Fact]
@@ -125,9 +125,9 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         store.Execute($"INSERT INTO {lives} VALUES(7, 'ann', '', 1, '', '', '', '', 1, '', 0, 'Out', 1, '')");
         await line.TransactAsync(async db =>
         {
-            var ledger = new JobLedger(line.Store, db);
+            var ledger = new JobTable(line.Store, db);
             await ledger.AddAsync([new NewJob(id, Kind, "")]);
-            for (var attempt = 1; attempt <= JobLedger.LossesMax; attempt++)
+            for (var attempt = 1; attempt <= JobTable.LossesMax; attempt++)
             {
                 Assert.Empty(await ledger.TakeAsync(life, [Kind], 1));
                 await db.RunAsync($"UPDATE {lives} SET state = 'In'; UPDATE {line.Store.Table("ac_job")} SET since = 0");

@@ -1,7 +1,8 @@
 using ActorCluster.Hosting;
 using ActorCluster.Leases;
-using ActorCluster.Tests.Hosting;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 using Akka.Coordination;
 using Npgsql;
 

@@ -1,5 +1,5 @@
 using ActorCluster.Leases;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Storage;
 using Akka.Configuration;
 using Akka.Coordination;
 

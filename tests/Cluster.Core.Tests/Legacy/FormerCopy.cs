@@ -1,15 +1,15 @@
 using System.Data.Common;
 using System.Diagnostics;
 using System.IO.Compression;
-using ActorCluster.ChatRooms;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Legacy;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 using Promise.Stores;
 
-namespace ActorCluster.Tests.Persistence.Former;
+namespace ActorCluster.Tests.Legacy;
 
 /// <summary>A store that a released build of the former engine wrote, copied for one test.</summary>
 internal sealed class FormerCopy : IDisposable
@@ -86,7 +86,7 @@ internal sealed class FormerCopy : IDisposable
         using var reader = command.ExecuteReader();
         Assert.True(reader.Read(), $"Room {room} has no snapshot.");
         var memory = new RoomMemory();
-        memory.Restore((RoomSnapshot)ChatRoomWire.Types.Single(t => t.Type == typeof(RoomSnapshot)).Read(reader.GetString(1), (byte[])reader.GetValue(2)), reader.GetInt64(0));
+        memory.Restore((RoomSnapshot)RoomWire.Types.Single(t => t.Type == typeof(RoomSnapshot)).Read(reader.GetString(1), (byte[])reader.GetValue(2)), reader.GetInt64(0));
         return memory;
     }
 

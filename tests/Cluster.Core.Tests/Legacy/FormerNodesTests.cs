@@ -1,7 +1,7 @@
 using ActorCluster.Hosting;
-using ActorCluster.Persistence.Former;
+using ActorCluster.Legacy;
 
-namespace ActorCluster.Tests.Persistence.Former;
+namespace ActorCluster.Tests.Legacy;
 
 public sealed class FormerNodesTests
 {

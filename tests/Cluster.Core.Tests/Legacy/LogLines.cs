@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Tests.Persistence.Former;
+namespace ActorCluster.Tests.Legacy;
 
 /// <summary>Keeps what is logged.</summary>
 internal sealed class LogLines : List<string>, ILogger

@@ -1,11 +1,13 @@
 using System.Globalization;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Hosting;
-using ActorCluster.Tests.ChatRooms;
+using ActorCluster.Rooms;
+using ActorCluster.Tests.Rooms;
 using ActorCluster.Tests.Shared;
 using Promise.Stores;
 
-namespace ActorCluster.Tests.Persistence.Former;
+namespace ActorCluster.Tests.Legacy;
 
 public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<PostgresServer>
 {

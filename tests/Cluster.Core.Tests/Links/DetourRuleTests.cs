@@ -1,5 +1,5 @@
 using ActorCluster.Links;
-using ActorCluster.Tests.Nodes;
+using ActorCluster.Tests.Membership;
 
 namespace ActorCluster.Tests.Links;
 

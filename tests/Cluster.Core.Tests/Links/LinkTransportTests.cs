@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using ActorCluster.Links;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Remote;
 using Akka.Remote.Transport;

@@ -1,7 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 
-namespace ActorCluster.Tests.Nodes;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class ClusterSecretTests
 {

@@ -1,10 +1,10 @@
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 using ActorCluster.Tests.Hosting;
-using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Nodes;
+namespace ActorCluster.Tests.Membership;
 
 /// <summary>Nodes that are started on a copy of a live cluster's database.</summary>
 public sealed class CopyTests(ITestOutputHelper output)

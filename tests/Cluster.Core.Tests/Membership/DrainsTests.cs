@@ -1,10 +1,11 @@
 using ActorCluster.Hosting;
+using ActorCluster.Tests.Hosting;
 using Akka.Actor;
 using Akka.Cluster.Hosting;
 using Akka.Cluster.Sharding;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Hosting;
+namespace ActorCluster.Tests.Membership;
 
 /// <summary>Nodes that are emptied, with rooms that people talk in and a region of the program's own.</summary>
 public sealed class DrainsTests(ITestOutputHelper output)

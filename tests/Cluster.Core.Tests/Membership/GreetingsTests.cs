@@ -1,10 +1,10 @@
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Remote;
 using Akka.TestKit.Xunit2;
 
-namespace ActorCluster.Tests.Nodes;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class GreetingsTests() : TestKit(Plain)
 {

@@ -1,6 +1,6 @@
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 
-namespace ActorCluster.Tests.Nodes;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class LifeWatchTests
 {

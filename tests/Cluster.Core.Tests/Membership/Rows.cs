@@ -1,6 +1,6 @@
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 
-namespace ActorCluster.Tests.Nodes;
+namespace ActorCluster.Tests.Membership;
 
 /// <summary>Rows of the store, written as <c>"ann:in bob:in carl:starting"</c>, the oldest first.</summary>
 internal static class Rows

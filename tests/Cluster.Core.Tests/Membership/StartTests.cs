@@ -1,10 +1,10 @@
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
 using Microsoft.Data.Sqlite;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Nodes;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class StartTests(ITestOutputHelper output)
 {
@@ -26,7 +26,7 @@ public sealed class StartTests(ITestOutputHelper output)
         var ann = net.Start("ann");
         await ann.ServesWithAsync(); // It has made the tables.
         await ann.StopAsync();
-        var place = new SqliteMeetingPlace(new StoreAddress(false, $"Data Source={net.Store}", ""));
+        var place = new SqliteMembershipTable(new StoreAddress(false, $"Data Source={net.Store}", ""));
         await place.RegisterAsync(new Life { Id = 7, Name = "founder", Address = $"akka.trttl.ssl.tcp://collab@127.0.0.1:{TestNet.FreePort()}", Uid = 7 });
         Assert.True(await place.FoundAsync("c0", "", ""));
         if (ends) await place.DisposeAsync();

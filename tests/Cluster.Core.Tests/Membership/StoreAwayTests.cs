@@ -1,9 +1,10 @@
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 using Npgsql;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Nodes;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class StoreAwayTests(ITestOutputHelper output)
 {

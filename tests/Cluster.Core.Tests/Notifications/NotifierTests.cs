@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using ActorCluster.Events;
 using ActorCluster.Notifications;
 using ActorCluster.Tests.Hosting;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Storage;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Notifications;

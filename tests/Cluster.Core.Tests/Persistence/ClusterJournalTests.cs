@@ -1,4 +1,5 @@
 using ActorCluster.Persistence;
+using ActorCluster.Tests.Storage;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Persistence;

@@ -1,5 +1,6 @@
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 using Akka.Persistence;
 using Akka.Persistence.Journal;
 using Xunit.Abstractions;

@@ -1,6 +1,7 @@
 using ActorCluster.Persistence;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 using Akka.Persistence.Journal;
 using Akka.Persistence.Query;
 using Akka.Streams;

@@ -1,14 +1,14 @@
-using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Persistence;
 
 /// <summary>Journals hold these bytes, and nodes of a released build send and expect them.</summary>
 public sealed class ReleasedWireTests
 {
-    private static readonly WireType[] s_types = [.. ChatRoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types];
+    private static readonly WireType[] s_types = [.. RoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types];
 
     /// <summary>Manifest and bytes of each of <see cref="WireSamples.Of54aa57a"/>, as that commit wrote them.</summary>
     private static string[] Recorded => File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "wire.txt"));

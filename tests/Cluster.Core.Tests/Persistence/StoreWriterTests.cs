@@ -1,5 +1,6 @@
 using ActorCluster.Persistence;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 
 namespace ActorCluster.Tests.Persistence;
 

@@ -1,7 +1,9 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 using Akka.Actor;
 using Akka.Cluster;
 

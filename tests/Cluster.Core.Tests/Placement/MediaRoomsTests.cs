@@ -1,7 +1,8 @@
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using ActorCluster.Placement;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 
 namespace ActorCluster.Tests.Placement;
 
@@ -169,7 +170,7 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         var nodes = await StartAsync("a");
         var rooms = _store.Address.Table(PlacementSchema.Rooms);
         _store.Execute($"ALTER TABLE {rooms} RENAME TO gone");
-        await Assert.ThrowsAsync<StoreAwayException>(() => nodes[0].PlaceAsync(new PlacementRequest("c", 4)));
+        await Assert.ThrowsAsync<StoreUnavailableException>(() => nodes[0].PlaceAsync(new PlacementRequest("c", 4)));
         _store.Execute($"ALTER TABLE {(_store.Address.IsPostgres ? _store.Address.Table("gone") : "gone")} RENAME TO {PlacementSchema.Rooms}");
         Assert.Equal("a", (await nodes[0].PlaceAsync(new PlacementRequest("c", 4))).Node);
     }

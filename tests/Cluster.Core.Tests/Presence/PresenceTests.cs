@@ -1,6 +1,7 @@
+using ActorCluster.Commands;
 using ActorCluster.Presence;
-using ActorCluster.Tests.ChatRooms;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Rooms;
+using ActorCluster.Tests.Storage;
 
 namespace ActorCluster.Tests.Presence;
 

@@ -1,14 +1,14 @@
 using System.Collections.Concurrent;
-using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 public sealed class CallOutboxTests
 {
     [Fact]
     public async Task What_comes_while_one_is_sent_goes_together_by_room_in_order_and_within_a_frame()
     {
-        var (sent, wire) = (new ConcurrentQueue<string>(), ChatRoomWire.Types.Single(t => t.Type == typeof(RoomCallBundle)));
+        var (sent, wire) = (new ConcurrentQueue<string>(), RoomWire.Types.Single(t => t.Type == typeof(RoomCallBundle)));
         CallOutbox outbox = null!;
         outbox = new CallOutbox(message =>
         {

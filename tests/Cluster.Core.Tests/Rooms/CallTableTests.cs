@@ -1,6 +1,7 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 public class CallTableTests
 {

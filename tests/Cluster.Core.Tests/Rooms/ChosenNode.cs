@@ -3,7 +3,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 /// <summary>Puts all rooms on the node that the test names, and moves them when it names another one.</summary>
 internal sealed class ChosenNode : IShardAllocationStrategy

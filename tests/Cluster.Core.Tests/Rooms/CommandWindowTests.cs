@@ -1,6 +1,6 @@
-using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 public class CommandWindowTests
 {

@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 public sealed class SqliteFileStoreTests : FileStoreTests
 {

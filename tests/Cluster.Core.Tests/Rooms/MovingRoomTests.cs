@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
+using ActorCluster.Tests.Storage;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 public sealed class MovingRoomTests(ITestOutputHelper output)
 {

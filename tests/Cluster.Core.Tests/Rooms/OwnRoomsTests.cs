@@ -1,8 +1,8 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 public sealed class SqliteOwnRoomsTests : OwnRoomsTests
 {

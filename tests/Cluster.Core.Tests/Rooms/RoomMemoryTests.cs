@@ -1,6 +1,9 @@
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 public class RoomMemoryTests
 {

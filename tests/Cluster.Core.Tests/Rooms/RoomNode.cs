@@ -1,16 +1,20 @@
 using System.Collections.Immutable;
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Nodes;
+using ActorCluster.Commands;
+using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
-using ActorCluster.Shards;
+using ActorCluster.Rooms;
+using ActorCluster.Sharding;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
 using Akka.Configuration;
 using Akka.Remote;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 /// <summary>A node with rooms and presence in this process; the first founds, others join it.</summary>
 internal sealed class RoomNode : INodeView, IAsyncDisposable
@@ -18,7 +22,7 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
     private readonly RoomJournal _journal;
     private readonly PresenceStore _presence;
 
-    private RoomNode(StoreAddress store, ChatRoomSettings settings, string? config)
+    private RoomNode(StoreAddress store, RoomSettings settings, string? config)
     {
         (_journal, _presence) = (new RoomJournal(store), new PresenceStore(store));
         Host = new ChatHost(this, settings, _journal);
@@ -40,7 +44,7 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
             """);
         System = ActorSystem.Create("rooms", JournalSetup.Setup(store)
             .And(BootstrapSetup.Create().WithConfig(ConfigurationFactory.ParseString(config ?? "").WithFallback(behind).WithFallback(ShardRegions.Config).WithFallback(JournalSetup.Config(store))))
-            .And(WireSerializer.Setup([.. ChatRoomWire.Types, .. PresenceWire.Types])));
+            .And(WireSerializer.Setup([.. RoomWire.Types, .. PresenceWire.Types])));
     }
 
     public ActorSystem System { get; }
@@ -62,9 +66,9 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
     /// <param name="settings">Bounds of the rooms.</param>
     /// <param name="config">Goes before all other settings.</param>
     /// <param name="placement">Where rooms live.</param>
-    public static async Task<RoomNode> StartAsync(StoreAddress store, RoomNode? other = null, ChatRoomSettings? settings = null, string? config = null, IShardAllocationStrategy? placement = null)
+    public static async Task<RoomNode> StartAsync(StoreAddress store, RoomNode? other = null, RoomSettings? settings = null, string? config = null, IShardAllocationStrategy? placement = null)
     {
-        settings ??= new ChatRoomSettings();
+        settings ??= new RoomSettings();
         var node = new RoomNode(store, settings, config);
         var cluster = Cluster.Get(node.System);
         await cluster.JoinAsync(Cluster.Get((other ?? node).System).SelfAddress);

@@ -1,4 +1,4 @@
-using ActorCluster.Downing;
+using ActorCluster.Membership;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Hosting;

@@ -1,3 +1,4 @@
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;

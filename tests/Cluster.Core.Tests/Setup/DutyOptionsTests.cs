@@ -1,5 +1,6 @@
+using ActorCluster.Common;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Tests.Hosting;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 using Akka.Actor;
 using Akka.Hosting;
 using Xunit.Abstractions;

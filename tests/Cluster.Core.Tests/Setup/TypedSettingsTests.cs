@@ -1,6 +1,7 @@
 using System.Text;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
-using ActorCluster.Tests.Operating;
+using ActorCluster.Tests.Admin;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

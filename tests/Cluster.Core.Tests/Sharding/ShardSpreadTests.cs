@@ -1,8 +1,8 @@
 using System.Globalization;
-using ActorCluster.Shards;
+using ActorCluster.Sharding;
 using Akka.Actor;
 
-namespace ActorCluster.Tests.Shards;
+namespace ActorCluster.Tests.Sharding;
 
 public sealed class ShardSpreadTests
 {

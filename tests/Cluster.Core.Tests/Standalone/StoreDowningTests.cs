@@ -1,7 +1,6 @@
 using ActorCluster.Standalone;
-using ActorCluster.Tests.Hosting;
-using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;

@@ -2,12 +2,13 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Persistence;
+namespace ActorCluster.Tests.Storage;
 
 /// <summary>Nodes on a PostgreSQL whose hosts and sessions come and go.</summary>
 public sealed class DatabaseHostTests(ITestOutputHelper output)

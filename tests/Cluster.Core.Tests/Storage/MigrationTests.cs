@@ -4,7 +4,7 @@ using ActorCluster.Tests.Shared;
 using Npgsql;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Persistence;
+namespace ActorCluster.Tests.Storage;
 
 public sealed class MigrationTests(ITestOutputHelper output)
 {

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 
-namespace ActorCluster.Tests.Hosting;
+namespace ActorCluster.Tests.Storage;
 
 /// <summary>Goes between one node and its PostgreSQL server, and can be pulled.</summary>
 internal sealed class StoreCable : IDisposable

@@ -1,7 +1,8 @@
 using ActorCluster.Hosting;
+using ActorCluster.Storage;
 using Npgsql;
 
-namespace ActorCluster.Tests.Hosting;
+namespace ActorCluster.Tests.Storage;
 
 public sealed class StoreLocationTests
 {

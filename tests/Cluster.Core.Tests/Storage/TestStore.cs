@@ -1,11 +1,12 @@
 using System.Data.Common;
-using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace ActorCluster.Tests.Persistence;
+namespace ActorCluster.Tests.Storage;
 
 /// <summary>A store with the tables of journal and rooms: a file of its own, removed with it, or a schema of a server.</summary>
 internal sealed class TestStore : IDisposable

@@ -1,11 +1,11 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Persistence;
+namespace ActorCluster.Tests.Storage;
 
 /// <summary>Databases that can never do what is asked: the node says so, and does not advise a retry.</summary>
 public sealed class UnfitDatabaseTests(ITestOutputHelper output)

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
-using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 using static ActorCluster.Gateway.Tests.Frames;
 
 namespace ActorCluster.Gateway.Tests;

@@ -1,7 +1,10 @@
 using System.Collections.Immutable;
+using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Hosting;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 

@@ -1,5 +1,8 @@
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 

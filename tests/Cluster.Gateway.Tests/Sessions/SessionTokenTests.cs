@@ -1,5 +1,5 @@
 using System.Buffers.Text;
-using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests;
 

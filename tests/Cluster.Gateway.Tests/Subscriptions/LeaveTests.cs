@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using ActorCluster.ChatRooms;
 using ActorCluster.Client;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests;
 

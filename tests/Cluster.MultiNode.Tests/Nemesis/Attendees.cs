@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using ActorCluster.ChatRooms;
 using ActorCluster.Client;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
@@ -61,7 +61,7 @@ internal sealed class Attendees : IAsyncDisposable
             using var row = command.ExecuteReader();
             while (row.Read())
             {
-                var stored = ChatRoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).Event;
+                var stored = RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).Event;
                 rows.Add(row.GetInt64(0), (stored.User, (stored as RoomEvent.Said)?.Text ?? ""));
             }
         }

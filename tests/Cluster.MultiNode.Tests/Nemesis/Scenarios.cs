@@ -65,7 +65,7 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
         {
             took = Stopwatch.GetElapsedTime(begun) + await ServedAsync(Stopwatch.GetTimestamp());
             await ReportedAsync(true);
-            await Task.Delay(ActorCluster.Nodes.NodeTimes.Default.StableAfter);
+            await Task.Delay(ActorCluster.Membership.NodeTimes.Default.StableAfter);
             await AllStayAsync(lives);
             if (meanwhile is not null) await meanwhile(node);
             lives = await LivesAsync();
@@ -130,7 +130,7 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
         await Task.Delay(options.Time);
         await arena.Store.StartAsync();
         var took = await ServedAsync(Stopwatch.GetTimestamp());
-        await Task.Delay(ActorCluster.Nodes.NodeTimes.Default.SilentAfter); // A wrong verdict would have come by then.
+        await Task.Delay(ActorCluster.Membership.NodeTimes.Default.SilentAfter); // A wrong verdict would have come by then.
         return await StandingAsync() is var after && after == before ? took : throw new InvalidOperationException($"Lives or shards have changed from {before} to {after}.");
 
         async Task<string> StandingAsync() => $"{await LivesAsync()} {string.Join(' ', await RoomShardsAsync())}";
@@ -171,7 +171,7 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
     private async Task<List<(int Node, long Life)>> MembersAsync()
     {
         await using var admin = await arena.Store.OpenAsync();
-        return await new Persistence.StoreSession(admin, null).ReadAsync(
+        return await new Storage.StoreSession(admin, null).ReadAsync(
             row => (arena.Nodes.Index().First(n => n.Item.Name == row.GetString(0)).Index, row.GetInt64(1)), "SELECT name, place FROM ac_life WHERE state = 'In' ORDER BY place");
     }
 

@@ -108,7 +108,7 @@ internal sealed class SampleCluster : IAsyncDisposable
     {
         var passed = Task.Run(() =>
         {
-            using var turnstile = new Persistence.WriteTurnstile($"{Store}.turnstile");
+            using var turnstile = new Storage.WriteTurnstile($"{Store}.turnstile");
             turnstile.Enter();
             turnstile.Leave();
         });

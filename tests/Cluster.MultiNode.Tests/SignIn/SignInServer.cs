@@ -1,9 +1,9 @@
 using ActorCluster.Hosting;
 using ActorCluster.MultiNode.Tests.Nodes;
-using ActorCluster.Nodes;
 using ActorCluster.Sample;
 using ActorCluster.Sample.SignIn;
 using ActorCluster.Sessions;
+using ActorCluster.Storage;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text;
-using ActorCluster.Hosting;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Sample.SignIn;
+using ActorCluster.Storage;
 
 namespace ActorCluster.MultiNode.Tests.SignIn;
 

@@ -1,4 +1,4 @@
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Media.Janus;

@@ -2,7 +2,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Remote;
 
-namespace ActorCluster.Downing;
+namespace ActorCluster.Membership;
 
 /// <summary>Tells of addresses whose connection broke or that are not reached: no proof of a death, but the moment to look for one.</summary>
 internal sealed class CrashEvidence : ReceiveActor

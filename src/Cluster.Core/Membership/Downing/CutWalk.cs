@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 
 namespace ActorCluster.Downing;
 

@@ -1,9 +1,8 @@
-using ActorCluster.Nodes;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Remote;
 
-namespace ActorCluster.Downing;
+namespace ActorCluster.Membership;
 
 /// <summary>Makes the actor system's members agree with the store: a member is downed exactly when its row says so, or when it has none.</summary>
 /// <remarks>Not thread-safe.</remarks>

@@ -1,4 +1,6 @@
-namespace ActorCluster.Downing;
+using ActorCluster.Downing;
+
+namespace ActorCluster.Membership;
 
 /// <summary>Whoever misses a member that lives stops.</summary>
 internal sealed class DownAll : ISplitBrainResolver

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using ActorCluster.Downing;
+using ActorCluster.Hosting;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Membership;
 
 /// <summary>Says which settings of <see cref="DowningOptions"/> cannot be, or cannot work together.</summary>
 internal static class DowningOptionsValidator

@@ -1,9 +1,9 @@
 using Akka.Actor;
 using Akka.Cluster;
 
-namespace ActorCluster.Downing;
+namespace ActorCluster.Membership;
 
-/// <summary>Tells Akka.Cluster that nothing of its own decides: <see cref="Nodes.NodeLife"/> downs whom the store says is out.</summary>
+/// <summary>Tells Akka.Cluster that nothing of its own decides: <see cref="Membership.NodeLife"/> downs whom the store says is out.</summary>
 /// <remarks>Named in the actor system's configuration, which makes it.</remarks>
 internal sealed class DowningProvider : IDowningProvider
 {

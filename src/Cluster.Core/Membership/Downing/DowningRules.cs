@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using ActorCluster.Downing;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
 
-namespace ActorCluster.Downing;
+namespace ActorCluster.Membership;
 
 /// <summary>By what a node judges a cut.</summary>
 /// <param name="Resolver">Says how long a side waits.</param>

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using ActorCluster.Nodes;
+using ActorCluster.Downing;
 
-namespace ActorCluster.Downing;
+namespace ActorCluster.Membership;
 
 /// <summary>What one life makes of the rows, look after look. Without clock, network or store: nodes and <see cref="CutWalk"/> run the same.</summary>
 /// <remarks>Not thread-safe.</remarks>

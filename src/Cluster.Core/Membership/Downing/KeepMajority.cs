@@ -1,4 +1,6 @@
-namespace ActorCluster.Downing;
+using ActorCluster.Downing;
+
+namespace ActorCluster.Membership;
 
 /// <summary>The more of the cluster a side has, the sooner it acts; of two halves that with the oldest.</summary>
 internal sealed class KeepMajority(bool minorityStops = false) : ISplitBrainResolver

@@ -1,4 +1,6 @@
-namespace ActorCluster.Downing;
+using ActorCluster.Downing;
+
+namespace ActorCluster.Membership;
 
 /// <summary>The side of the oldest goes on, so that coordinators and singletons stay where they are.</summary>
 internal sealed class KeepOldest(bool downIfAlone, bool isStrict) : ISplitBrainResolver

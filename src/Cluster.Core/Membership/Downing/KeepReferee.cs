@@ -1,4 +1,6 @@
-namespace ActorCluster.Downing;
+using ActorCluster.Downing;
+
+namespace ActorCluster.Membership;
 
 /// <summary>The side goes on that has a certain node, or that sees witnesses outside the cluster.</summary>
 /// <param name="referee">The node; empty: witnesses count.</param>

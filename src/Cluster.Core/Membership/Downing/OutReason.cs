@@ -1,4 +1,4 @@
-namespace ActorCluster.Downing;
+namespace ActorCluster.Membership;
 
 /// <summary>Why a life may be declared out.</summary>
 internal enum OutReason

@@ -1,4 +1,4 @@
-namespace ActorCluster.Downing;
+namespace ActorCluster.Membership;
 
 /// <summary>Reasons as people read them.</summary>
 internal static class OutReasons

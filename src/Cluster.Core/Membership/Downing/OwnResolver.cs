@@ -1,4 +1,6 @@
-namespace ActorCluster.Downing;
+using ActorCluster.Downing;
+
+namespace ActorCluster.Membership;
 
 /// <summary>A program's resolver, held to its word: where it fails, its side acts late, the larger one first.</summary>
 internal sealed class OwnResolver(ISplitBrainResolver own) : ISplitBrainResolver

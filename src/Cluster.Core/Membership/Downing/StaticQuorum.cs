@@ -1,4 +1,6 @@
-namespace ActorCluster.Downing;
+using ActorCluster.Downing;
+
+namespace ActorCluster.Membership;
 
 /// <summary>A side with so many voters goes on; any other stops.</summary>
 internal sealed class StaticQuorum(int size) : ISplitBrainResolver

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using ActorCluster.Nodes;
+using ActorCluster.Downing;
 
-namespace ActorCluster.Downing;
+namespace ActorCluster.Membership;
 
 /// <summary>Whom a node may try to declare out, and why. The store has the last word.</summary>
 internal static class Verdicts

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace ActorCluster.Downing;
+namespace ActorCluster.Membership;
 
 /// <summary>Asks a witness once.</summary>
 internal static class WitnessCall

@@ -1,10 +1,9 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Downing;
+namespace ActorCluster.Membership;
 
 /// <summary>Asks each witness every second, so that one which has gone is known before the day of a cut. Thread-safe.</summary>
 internal sealed class Witnesses : IDisposable

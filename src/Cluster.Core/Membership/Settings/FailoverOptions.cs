@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 
 namespace ActorCluster.Controller;

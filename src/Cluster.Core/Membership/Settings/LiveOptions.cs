@@ -1,9 +1,11 @@
-using ActorCluster.ChatRooms;
+using ActorCluster.Chat;
+using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
+using ActorCluster.Settings;
 
-namespace ActorCluster.Settings;
+namespace ActorCluster.Membership;
 
 /// <summary>The settings that all nodes share, and that change while they run. Never a path, a program or an address: whoever writes the store runs nothing by that.</summary>
 internal sealed class LiveOptions

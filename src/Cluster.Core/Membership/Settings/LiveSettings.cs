@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 using Values = System.Collections.Immutable.ImmutableSortedDictionary<string, string>;
 
-namespace ActorCluster.Settings;
+namespace ActorCluster.Membership;
 
 /// <summary>One version of what all nodes share. What operators have set lies over what nodes have brought along.</summary>
 internal sealed class LiveSettings

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Settings;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Settings;
+namespace ActorCluster.Membership;
 
 /// <summary>The one row that holds <see cref="LiveSettings"/>.</summary>
 internal sealed class SettingTable(StoreAddress store, StoreSession db)

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Downing;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class CrashTests(ITestOutputHelper output)
 {

@@ -1,9 +1,9 @@
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
-using ActorCluster.Tests.Nodes;
+using ActorCluster.Membership;
 using Microsoft.Extensions.Configuration;
 
-namespace ActorCluster.Tests.Downing;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class CutWalkTests
 {
@@ -58,7 +58,7 @@ public sealed class CutWalkTests
     [Fact]
     public void A_side_that_must_stop_does_although_its_rival_has_stopped_first()
     {
-        var judge = new Judge(1, ActorCluster.Nodes.NodeTimes.Default, new DowningRules(new DownAll()));
+        var judge = new Judge(1, ActorCluster.Membership.NodeTimes.Default, new DowningRules(new DownAll()));
         for (var second = 0; second <= 8; second++)
         {
             Assert.Null(judge.Stops);

@@ -1,11 +1,11 @@
+using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Hosting;
-using ActorCluster.Tests.Operating;
 using Akka.Actor;
 using Akka.Remote;
 using Akka.Remote.Transport;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Downing;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class LinkCutTests(ITestOutputHelper output)
 {

@@ -1,10 +1,12 @@
+using ActorCluster.Admin;
+using ActorCluster.Common;
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Downing;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class ResolverTests(ITestOutputHelper output)
 {

@@ -1,8 +1,6 @@
-using ActorCluster.Downing;
-using ActorCluster.Nodes;
-using ActorCluster.Tests.Nodes;
+using ActorCluster.Membership;
 
-namespace ActorCluster.Tests.Downing;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class VerdictsTests
 {

@@ -1,12 +1,13 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using ActorCluster.Downing;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Downing;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class WitnessTests(ITestOutputHelper output)
 {

@@ -1,7 +1,8 @@
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Settings;
 
-namespace ActorCluster.Tests.Settings;
+namespace ActorCluster.Tests.Membership;
 
 public sealed class LiveSettingsTests
 {

@@ -1,14 +1,16 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 /// <summary>Journals hold these bytes for years, and links carry them between releases: a line that must be changed here is a broken promise.</summary>
-public class ChatRoomWireTests
+public class RoomWireTests
 {
-    private static readonly IReadOnlyList<WireType> s_types = [.. ChatRoomWire.Types, .. MediaCallWire.Types];
+    private static readonly IReadOnlyList<WireType> s_types = [.. RoomWire.Types, .. MediaCallWire.Types];
 
     private const long At = 1_765_000_000_123;
     private static readonly CommandId Id = new(new ClientId(new UInt128(0x0102030405060708, 0x1112131415161718)), 5);
@@ -112,7 +114,7 @@ public class ChatRoomWireTests
     [Fact]
     public void A_row_of_the_former_engine_is_read_without_what_it_lacks()
     {
-        var read = ChatRoomWire.ReadEvent("room.message.v1", Convert.FromHexString("0A03616E6E1202686918FB8CB996AF33"));
+        var read = RoomWire.ReadEvent("room.message.v1", Convert.FromHexString("0A03616E6E1202686918FB8CB996AF33"));
         Assert.Equal(new StoredEvent(new RoomEvent.Said("ann", "hi"), 1_765_010_196_091, default, null), read);
     }
 

@@ -1,14 +1,17 @@
+using ActorCluster.Chat;
+using ActorCluster.Commands;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.Event;
 using Akka.Persistence;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>The owner of a room: writes what <see cref="RoomMemory"/> decides, and only then answers and tells others.</summary>
 /// <remarks>It decides on while it writes, so that a busy room's events share a commit. Each answer waits until all that it may rest on is written.</remarks>
-internal partial class ChatRoomActor : UntypedPersistentActor
+internal partial class RoomActor : UntypedPersistentActor
 {
     /// <summary>Events between two snapshots.</summary>
     public const int SnapshotEvery = 1_000;
@@ -30,11 +33,11 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     private readonly Action<StoredEvent> _committed;
     private readonly Action<string> _notice;
     private readonly RoomMemory _memory;
-    private readonly Queue<Owed> _owed = new();
+    private readonly Queue<PendingReply> _owed = new();
     private readonly Dictionary<IActorRef, List<RoomAnswer>> _answers = [];
     private readonly Dictionary<IActorRef, long> _listeners = [];
-    private List<Owed> _unsure = [];
-    private List<Owed> _comparing = [];
+    private List<PendingReply> _unsure = [];
+    private List<PendingReply> _comparing = [];
     private List<RoomItem> _news = [];
     private (long Seq, RoomSnapshot Content)? _snapshot;
     private CallSpans? _spans;
@@ -44,7 +47,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     private RoomFailure? _leaving;
     private bool _isSettling;
 
-    public ChatRoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time)
+    public RoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time)
         : this(room, journal, retention, time, static _ => { })
     {
     }
@@ -54,12 +57,12 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     /// <param name="retention">How long its history is kept.</param>
     /// <param name="time">For people and for time-outs.</param>
     /// <param name="notice">Told whose own list of rooms has changed by what somebody else did.</param>
-    public ChatRoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time, Action<string> notice)
+    public RoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time, Action<string> notice)
         : this(room, journal, retention, time, notice, new ChatRoom(room))
     {
     }
 
-    protected ChatRoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time, Action<string> notice, IRoomRules rules)
+    protected RoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time, Action<string> notice, IRoomRules rules)
     {
         _notice = notice;
         _memory = new RoomMemory(rules);
@@ -143,7 +146,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
                 break;
             case RoomQuestion question:
                 if (Hindrance is { } why) Answer(Sender, new RoomAnswer(question.Number, null, null, why));
-                else AnswerOnceSure(new Owed(_memory.Head, Sender, new RoomAnswer(question.Number, null, _memory.Standing(question.User, question.WithConference))));
+                else AnswerOnceSure(new PendingReply(_memory.Head, Sender, new RoomAnswer(question.Number, null, _memory.Standing(question.User, question.WithConference))));
                 break;
             case RoomListen { Stop: true }:
                 _listeners.Remove(Context.Unwatch(Sender));
@@ -233,7 +236,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
         }
         var now = _time.GetUtcNow().ToUnixTimeMilliseconds();
         var turn = _memory.Take(call.Command, call.Id, call.After, now);
-        var owed = new Owed(_memory.Head, asker, new RoomAnswer(call.Number, turn.Reply, null, turn.Failure));
+        var owed = new PendingReply(_memory.Head, asker, new RoomAnswer(call.Number, turn.Reply, null, turn.Failure));
         if (turn.Stored is { } stored)
         {
             _owed.Enqueue(owed with { WritesText = stored.Changes.Count > 0 || stored.Event is RoomEvent.Managed });
@@ -285,14 +288,14 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     }
 
     /// <summary>Answers once all that was decided before is written.</summary>
-    private void Owe(Owed owed)
+    private void Owe(PendingReply owed)
     {
         if (owed.Seq <= LastSequenceNr) Answer(owed.Asker, owed.Answer);
         else _owed.Enqueue(owed);
     }
 
     /// <summary>Another node may have taken the room over without this one's knowing: memory is believed only once the journal's newest event, read after the question, is known here.</summary>
-    private void AnswerOnceSure(Owed owed)
+    private void AnswerOnceSure(PendingReply owed)
     {
         _unsure.Add(owed);
         if (_comparing.Count == 0) AskHighest();
@@ -369,7 +372,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     {
         var now = _time.GetUtcNow();
         var statements = _journal.Snapshots.Replace(
-            PersistenceId, _memory.Head, now.UtcDateTime, ChatRoomWire.Stored(_memory.Save(now.ToUnixTimeMilliseconds())));
+            PersistenceId, _memory.Head, now.UtcDateTime, RoomWire.Stored(_memory.Save(now.ToUnixTimeMilliseconds())));
         _ = JournalStore.Of(Context.System).WriteAsync(new StatementWork(statements, CancellationToken.None));
     }
 
@@ -416,7 +419,7 @@ internal partial class ChatRoomActor : UntypedPersistentActor
     private static InvalidDataException Unknown(object message) => new($"{(message as UnknownWire)?.Manifest ?? message.GetType().Name} is of a newer release; update this node.");
 
     /// <summary>An answer that waits for event <paramref name="Seq"/> to be written.</summary>
-    private readonly record struct Owed(long Seq, IActorRef Asker, RoomAnswer Answer, bool WritesText = false);
+    private readonly record struct PendingReply(long Seq, IActorRef Asker, RoomAnswer Answer, bool WritesText = false);
 
     /// <summary>The journal's newest event, and this room's when the question was put.</summary>
     private sealed record Highest(long Committed, long Snapshot, long Seq, Exception? Cause) : INoSerializationVerificationNeeded, IDeadLetterSuppression;

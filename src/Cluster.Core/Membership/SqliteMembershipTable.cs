@@ -1,13 +1,13 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using ActorCluster.Hosting;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>On SQLite a life's lock is a file beside the database, which the kernel gives up when the process ends. The pulse is a file too: writers of messages must not hold it up.</summary>
-internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(store)
+internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTable(store)
 {
     /// <summary>On Windows who reads a pulse would else keep its owner from writing it.</summary>
     private const FileShare WithAll = FileShare.ReadWrite | FileShare.Delete;
@@ -103,7 +103,7 @@ internal sealed class SqliteMeetingPlace(StoreAddress store) : MeetingPlace(stor
     private FileStream Take(long life, FileMode mode) => new(LockOf(life), mode, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
 
     /// <summary>The files of a life that has ended. Nobody takes a life's lock twice.</summary>
-    private sealed class Remains(SqliteMeetingPlace place, long life, FileStream? held) : IDisposable
+    private sealed class Remains(SqliteMembershipTable place, long life, FileStream? held) : IDisposable
     {
         public void Dispose()
         {

@@ -1,10 +1,12 @@
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
 using Akka.Actor;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Chat;
 
 /// <summary>A room that a node makes for itself alone before it takes others in. What a process does for the first time takes it seconds, and people in a room that has just moved here would wait for it.</summary>
-internal static class Rehearsal
+internal static class RoomWarmUp
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
@@ -17,7 +19,7 @@ internal static class Rehearsal
         try
         {
             using var over = new CancellationTokenSource(Patience);
-            await LiveAsync(ChatRoomActor.SnapshotWorthwhile, over.Token).ConfigureAwait(false); // Ends with a snapshot.
+            await LiveAsync(RoomActor.SnapshotWorthwhile, over.Token).ConfigureAwait(false); // Ends with a snapshot.
             await LiveAsync(1, over.Token).ConfigureAwait(false);
             await LiveAsync(1, over.Token).ConfigureAwait(false); // The first that reads a snapshot and an event behind it.
         }
@@ -43,7 +45,7 @@ internal static class Rehearsal
 
         async Task LiveAsync(int messages, CancellationToken over)
         {
-            var owner = system.ActorOf(Props.Create<ChatRoomActor>(room, journal, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System));
+            var owner = system.ActorOf(Props.Create<RoomActor>(room, journal, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System));
             try
             {
                 var client = new ClientId((UInt128)Random.Shared.NextInt64());

@@ -1,12 +1,13 @@
 using System.Data.Common;
-using ActorCluster.Events;
-using ActorCluster.Nodes;
+using ActorCluster.Common;
+using ActorCluster.Diagnosis;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Diagnosis;
+namespace ActorCluster.Diagnostics;
 
 /// <summary>Looks whether the store is as the promises need it. Only reads.</summary>
-internal sealed class StoreExam(StoreSession db, StoreAddress store)
+internal sealed class StoreChecks(StoreSession db, StoreAddress store)
 {
     /// <summary>The keys by which only the first of two writers wins; columns by the alphabet.</summary>
     private static readonly (string Table, string Columns)[] Keys =

@@ -1,18 +1,17 @@
 using System.Diagnostics;
-using ActorCluster.ChatRooms;
-using ActorCluster.Downing;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Legacy;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace ActorCluster.Tests.Nodes;
+namespace ActorCluster.Tests.Membership;
 
 /// <summary>What nodes may rely on when they meet in a store; each database has a class that names it.</summary>
-public abstract class MeetingPlaceTests : IAsyncLifetime
+public abstract class MembershipTableTests : IAsyncLifetime
 {
     private const string Mark = "mark";
 
-    private readonly List<(Life Life, MeetingPlace Place)> _open = [];
+    private readonly List<(Life Life, MembershipTable Place)> _open = [];
     private long _last;
 
     /// <summary>Empty, of this test alone.</summary>
@@ -187,10 +186,10 @@ public abstract class MeetingPlaceTests : IAsyncLifetime
         Assert.Equal((LifeState.Out, "it left in good order"), (left.State, left.Why));
     }
 
-    private protected abstract MeetingPlace NewPlace();
+    private protected abstract MembershipTable NewPlace();
 
     /// <summary>What is left of a process that was killed.</summary>
-    private protected virtual Task KillAsync(MeetingPlace place) => place.DisposeAsync().AsTask();
+    private protected virtual Task KillAsync(MembershipTable place) => place.DisposeAsync().AsTask();
 
     /// <summary>Waits until a lock that can be taken proves a death.</summary>
     private protected virtual Task LocksCountAsync() => Task.CompletedTask;
@@ -198,7 +197,7 @@ public abstract class MeetingPlaceTests : IAsyncLifetime
     private protected Task PrepareAsync() =>
         StorePreparation.RunAsync(Store, FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
 
-    private protected async Task<(Life Life, MeetingPlace Place)> RegisterAsync(string name)
+    private protected async Task<(Life Life, MembershipTable Place)> RegisterAsync(string name)
     {
         var life = new Life { Id = Interlocked.Increment(ref _last) + (Environment.TickCount64 << 20), Name = name, Address = $"akka.ssl.tcp://collab@{name}:8091", Uid = -7, Url = "http://a", Roles = "media,chat", Zone = "z1", Capacity = 1.5 };
         var place = NewPlace();
@@ -212,7 +211,7 @@ public abstract class MeetingPlaceTests : IAsyncLifetime
     }
 
     /// <summary>ann, who founded, bob and carl: all in.</summary>
-    private protected async Task<((Life Life, MeetingPlace Place) Ann, (Life Life, MeetingPlace Place) Bob, (Life Life, MeetingPlace Place) Carl)> ThreeAsync()
+    private protected async Task<((Life Life, MembershipTable Place) Ann, (Life Life, MembershipTable Place) Bob, (Life Life, MembershipTable Place) Carl)> ThreeAsync()
     {
         await PrepareAsync();
         var all = (Ann: await RegisterAsync("ann"), Bob: await RegisterAsync("bob"), Carl: await RegisterAsync("carl"));
@@ -221,7 +220,7 @@ public abstract class MeetingPlaceTests : IAsyncLifetime
         return all;
     }
 
-    private protected static async Task<Life> SeenAsync((Life Life, MeetingPlace Place) by, (Life Life, MeetingPlace Place) whom) => (await by.Place.BeatAsync()).Find(whom.Life.Id)!;
+    private protected static async Task<Life> SeenAsync((Life Life, MembershipTable Place) by, (Life Life, MembershipTable Place) whom) => (await by.Place.BeatAsync()).Find(whom.Life.Id)!;
 
     /// <summary>As the loop of a node does, which looks again when the store was busy.</summary>
     private protected static async Task<T> UntilAnsweredAsync<T>(Func<Task<T>> call)
@@ -229,7 +228,7 @@ public abstract class MeetingPlaceTests : IAsyncLifetime
         for (var since = Stopwatch.StartNew(); ;)
         {
             try { return await call(); }
-            catch (StoreAwayException) when (since.Elapsed < TimeSpan.FromSeconds(20)) { }
+            catch (StoreUnavailableException) when (since.Elapsed < TimeSpan.FromSeconds(20)) { }
         }
     }
 }

@@ -1,13 +1,12 @@
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
-using ActorCluster.Nodes;
 using ActorCluster.Persistence;
 using Akka.Configuration;
 
-namespace ActorCluster.Diagnosis;
+namespace ActorCluster.Membership;
 
 /// <summary>Settings that are each allowed, and dangerous with others or with the members that there are.</summary>
-internal static class SettingsExam
+internal static class SettingsChecks
 {
     public static IEnumerable<string> OfAkka(Config config, int members)
     {

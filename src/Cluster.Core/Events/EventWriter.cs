@@ -1,11 +1,10 @@
 using System.Threading.Channels;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Events;
 
 /// <summary>Writes down what is for people, so that nobody who decides waits for it. While the store is away the newest notes wait. Thread-safe.</summary>
-internal sealed class Chronicle(StoreAddress store, StoreLine line)
+internal sealed class EventWriter(StoreAddress store, StoreLine line)
 {
     private static readonly TimeSpan AgainAfter = TimeSpan.FromSeconds(1);
 
@@ -33,7 +32,7 @@ internal sealed class Chronicle(StoreAddress store, StoreLine line)
     private async Task<bool> TryAsync(Func<StoreSession, Task> write)
     {
         try { await line.TransactAsync(write).ConfigureAwait(false); }
-        catch (StoreAwayException) { return false; }
+        catch (StoreUnavailableException) { return false; }
         return true;
     }
 }

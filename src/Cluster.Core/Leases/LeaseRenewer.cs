@@ -1,8 +1,10 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Standalone;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Coordination;
 using Akka.Event;
@@ -11,14 +13,14 @@ using Npgsql;
 namespace ActorCluster.Leases;
 
 /// <summary>Keeps all leases of an actor system: what is asked while a statement is under way goes into the next, and one renews them all. Thread-safe.</summary>
-internal sealed class LeaseKeeper
+internal sealed class LeaseRenewer
 {
     public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50);
 
     private const int WishesMax = 100_000;
     private const int AtOnceMax = 2_000;
     private static readonly TimeSpan AfterFailure = TimeSpan.FromMilliseconds(200);
-    private static readonly ConditionalWeakTable<ActorSystem, Lazy<LeaseKeeper>> s_keepers = [];
+    private static readonly ConditionalWeakTable<ActorSystem, Lazy<LeaseRenewer>> s_keepers = [];
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, LeaseHold> _holds = new(StringComparer.Ordinal);
@@ -29,14 +31,14 @@ internal sealed class LeaseKeeper
     private readonly Task _ended;
     private bool _isFailing;
 
-    private LeaseKeeper(ActorSystem system)
+    private LeaseRenewer(ActorSystem system)
     {
         _store = system.Settings.Setup.Get<JournalStore>() is { HasValue: true } node ? node.Value.Address : StoreLocation.Of(StandaloneOptions.Of(system.Settings.Config).Store);
         (_log, _ended) = (Logging.GetLogger(system, typeof(StoreLease)), system.WhenTerminated);
         _ = Task.Run(RunAsync);
     }
 
-    public static LeaseKeeper Of(ActorSystem system) => s_keepers.GetValue(system, s => new(() => new LeaseKeeper(s))).Value;
+    public static LeaseRenewer Of(ActorSystem system) => s_keepers.GetValue(system, s => new(() => new LeaseRenewer(s))).Value;
 
     /// <summary>Null unless this owner holds it for sure.</summary>
     public long? TokenOf(LeaseSettings lease)

@@ -1,5 +1,5 @@
+using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
-using ActorCluster.Hosting;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
@@ -9,9 +9,9 @@ using Akka.Cluster.Sharding;
 using Akka.Hosting;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.Diagnosis;
+namespace ActorCluster.Tests.Diagnostics;
 
-public sealed class DoctorTests(ITestOutputHelper output)
+public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
 {
     [Fact]
     public async Task A_region_without_coordinator_is_told_and_its_node_begins_anew()

@@ -1,13 +1,14 @@
 using System.Collections.Immutable;
-using ActorCluster.Downing;
-using ActorCluster.Hosting;
-using ActorCluster.Nodes;
+using ActorCluster.Common;
+using ActorCluster.Diagnosis;
+using ActorCluster.Membership;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Diagnosis;
+namespace ActorCluster.Diagnostics;
 
 /// <summary>Examines a node for as long as it lives, says what it finds, and ends a life that nothing else can mend.</summary>
 /// <param name="system">Of the node.</param>
@@ -16,16 +17,16 @@ namespace ActorCluster.Diagnosis;
 /// <param name="ownTypes">Regions that every node has. Those of the program may lack a coordinator for reasons that no new start mends.</param>
 /// <param name="settings">What is dangerous in its settings, with these members.</param>
 /// <param name="log">Told each finding once.</param>
-internal sealed class Doctor(ActorSystem system, NodeLife life, StoreAddress store, ImmutableArray<string> ownTypes, Func<IReadOnlyList<Life>, IEnumerable<string>> settings, ILogger log)
+internal sealed class NodeDiagnostics(ActorSystem system, NodeLife life, StoreAddress store, ImmutableArray<string> ownTypes, Func<IReadOnlyList<Life>, IEnumerable<string>> settings, ILogger log)
 {
     /// <summary>In rounds without a coordinator. The oldest, which should have it, begins anew first: that may mend all others.</summary>
     private const int ToldAfter = 2, OldestAnewAfter = 3, AnewAfter = 6;
 
     private const int NewestEvents = 100_000;
 
-    private readonly RegionExam _regions = new(system);
+    private readonly RegionChecks _regions = new(system);
     private Dictionary<string, int> _orphans = [];
-    private HashSet<RegionExam.Twin> _twins = [];
+    private HashSet<RegionChecks.Twin> _twins = [];
     private List<Finding> _ofStore = [];
     private ImmutableArray<Finding> _found = [];
     private ImmutableArray<Finding> _written = [];
@@ -59,8 +60,8 @@ internal sealed class Doctor(ActorSystem system, NodeLife life, StoreAddress sto
     private async Task ConcludeAsync(List<Finding> ofRegions)
     {
         await using var line = new StoreLine(store);
-        try { _ofStore = await line.ReadAsync(db => OfStoreAsync(new StoreExam(db, store))).ConfigureAwait(false); }
-        catch (StoreAwayException) { } // The life says so; what was found last stands.
+        try { _ofStore = await line.ReadAsync(db => OfStoreAsync(new StoreChecks(db, store))).ConfigureAwait(false); }
+        catch (StoreUnavailableException) { } // The life says so; what was found last stands.
         ImmutableArray<Finding> ofNode =
             [.. OfWrites, .. ofRegions, .. settings([.. life.Roster.In.UnionBy([life.Self], l => l.Id)]).Concat(Logged).Select(Finding.OfSettings)];
         foreach (var news in _ofStore.Concat(ofNode).Except(_found).Where(f => !Logged.Contains(f.Text)))
@@ -72,10 +73,10 @@ internal sealed class Doctor(ActorSystem system, NodeLife life, StoreAddress sto
             await line.WriteAsync(db => FindingTable.WriteAsync(db, store, life.Self.Id, ofNode)).ConfigureAwait(false);
             _written = ofNode;
         }
-        catch (StoreAwayException) { } // In the next round.
+        catch (StoreUnavailableException) { } // In the next round.
     }
 
-    private async Task<List<Finding>> OfStoreAsync(StoreExam exam)
+    private async Task<List<Finding>> OfStoreAsync(StoreChecks exam)
     {
         var keys = await exam.KeysAsync().ConfigureAwait(false);
         if (keys.Count > 0) _ofStore = keys; // Without any index the next question may take too long.
@@ -114,7 +115,7 @@ internal sealed class Doctor(ActorSystem system, NodeLife life, StoreAddress sto
         + (ownTypes.Contains(type) ? "The node begins anew if that lasts." : "Start the region on every node of its role; if it is there, restart the oldest of them."));
 
     /// <remarks>Names no entity: the status is open to everybody, and the names of rooms are not.</remarks>
-    private static Finding AliveTwice(RegionExam.Twin twin, List<Life> members) => new(Finding.AliveTwice, IsFault: true,
+    private static Finding AliveTwice(RegionChecks.Twin twin, List<Life> members) => new(Finding.AliveTwice, IsFault: true,
         $"Entities of {twin.Type} are alive twice, on {members.Find(m => m.Id == twin.First)!.Name} and on {members.Find(m => m.Id == twin.Second)!.Name}. "
         + (twin.IsSameShard ? "Both nodes begin anew." : "Nodes put them into different shards: give all the same extractor and number of shards."));
 

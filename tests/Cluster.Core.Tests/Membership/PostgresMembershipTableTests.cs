@@ -1,13 +1,12 @@
 using System.Diagnostics;
-using ActorCluster.Downing;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 using Npgsql;
 
-namespace ActorCluster.Tests.Nodes;
+namespace ActorCluster.Tests.Membership;
 
-public sealed class PostgresMeetingPlaceTests(PostgresServer server) : MeetingPlaceTests, IClassFixture<PostgresServer>
+public sealed class PostgresMembershipTableTests(PostgresServer server) : MembershipTableTests, IClassFixture<PostgresServer>
 {
     private static readonly NodeTimes s_times = NodeTimes.Default with { LocksBackWithin = TimeSpan.FromSeconds(0.5) };
 
@@ -23,7 +22,7 @@ public sealed class PostgresMeetingPlaceTests(PostgresServer server) : MeetingPl
         var row = await SeenAsync(ann, bob);
         server.Stop();
         await KillAsync(carl.Place);
-        await Assert.ThrowsAsync<StoreAwayException>(ann.Place.BeatAsync);
+        await Assert.ThrowsAsync<StoreUnavailableException>(ann.Place.BeatAsync);
         server.Start();
 
         var back = Stopwatch.StartNew();
@@ -54,7 +53,7 @@ public sealed class PostgresMeetingPlaceTests(PostgresServer server) : MeetingPl
         Assert.Equal(LifeState.In, (await SeenAsync(bob, ann)).State);
     }
 
-    private protected override MeetingPlace NewPlace() => new PostgresMeetingPlace(Store, s_times);
+    private protected override MembershipTable NewPlace() => new PostgresMembershipTable(Store, s_times);
 
     private protected override Task LocksCountAsync() => Task.Delay(s_times.LocksBackWithin);
 }

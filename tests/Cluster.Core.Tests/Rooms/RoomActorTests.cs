@@ -1,27 +1,31 @@
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Persistence;
-using ActorCluster.Tests.Persistence;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
+using ActorCluster.Tests.Storage;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.TestKit.Xunit2;
 using Xunit.Abstractions;
 
-namespace ActorCluster.Tests.ChatRooms;
+namespace ActorCluster.Tests.Rooms;
 
 /// <summary>What only the actor does: what it writes, when it answers, and how it ends.</summary>
-public sealed class ChatRoomActorTests : TestKit
+public sealed class RoomActorTests : TestKit
 {
     private readonly TestStore _store;
     private readonly RoomJournal _journal;
     private readonly WriteTurnstile _turnstile;
     private long _number;
 
-    public ChatRoomActorTests(ITestOutputHelper output)
+    public RoomActorTests(ITestOutputHelper output)
         : this(new TestStore(), output)
     {
     }
 
-    private ChatRoomActorTests(TestStore store, ITestOutputHelper output)
+    private RoomActorTests(TestStore store, ITestOutputHelper output)
         : base(SetupOf(store), "test", output)
     {
         _store = store;
@@ -96,8 +100,8 @@ public sealed class ChatRoomActorTests : TestKit
     {
         var room = Start();
         await AskAsync(room, 1, new RoomCommand.Join("ann"));
-        for (var i = 2; i <= 2 * ChatRoomActor.SnapshotEvery; i++) Tell(room, i, i % 10 == 0 ? new RoomCommand.Join($"u{i}") : new RoomCommand.Say("ann", "hi"));
-        await AnswersAsync((2 * ChatRoomActor.SnapshotEvery) - 1);
+        for (var i = 2; i <= 2 * RoomActor.SnapshotEvery; i++) Tell(room, i, i % 10 == 0 ? new RoomCommand.Join($"u{i}") : new RoomCommand.Say("ann", "hi"));
+        await AnswersAsync((2 * RoomActor.SnapshotEvery) - 1);
         var standing = await QuestionAsync(room, "u10");
         await StopAsync(room);
         await AwaitAssertAsync(() => Assert.NotNull(_store.Execute("SELECT 1 FROM ac_snapshot WHERE sequence_number >= 1000")));
@@ -114,7 +118,7 @@ public sealed class ChatRoomActorTests : TestKit
     {
         await AskAsync(Start(), 1, new RoomCommand.Join("ann"));
         _store.Execute("CREATE TABLE seen AS SELECT 0 AS snapshots; CREATE TRIGGER saved AFTER INSERT ON ac_snapshot BEGIN UPDATE seen SET snapshots = snapshots + 1; END");
-        await Rehearsal.RunAsync(Sys, "rehearsal", _journal);
+        await RoomWarmUp.RunAsync(Sys, "rehearsal", _journal);
 
         Assert.NotEqual(0L, _store.Execute("SELECT snapshots FROM seen"));
         Assert.Equal(1L, _store.Execute("SELECT count(*) FROM ac_journal"));
@@ -169,10 +173,10 @@ public sealed class ChatRoomActorTests : TestKit
         using var asItWas = new TestStore();
         var late = new TaskCompletionSource();
         using var slow = new RoomJournal(asItWas.Address with { Reach = () => late.Task });
-        var room = Sys.ActorOf(Props.Create(() => new ChatRoomActor("raku", slow, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)));
+        var room = Sys.ActorOf(Props.Create(() => new RoomActor("raku", slow, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)));
         room.Tell(new RoomQuestion("raku", 0, "u1"), TestActor);
-        for (var i = 1; i <= ChatRoomActor.SnapshotEvery; i++) Tell(room, i, new RoomCommand.Join($"u{i}"));
-        await AnswersAsync(ChatRoomActor.SnapshotEvery);
+        for (var i = 1; i <= RoomActor.SnapshotEvery; i++) Tell(room, i, new RoomCommand.Join($"u{i}"));
+        await AnswersAsync(RoomActor.SnapshotEvery);
 
         late.SetResult();
         Assert.Null((await AnswersAsync(1))[0].Failure);
@@ -182,8 +186,8 @@ public sealed class ChatRoomActorTests : TestKit
     public async Task A_room_whose_snapshot_is_ahead_of_its_journal_says_so_at_once()
     {
         var room = Start();
-        for (var i = 1; i <= ChatRoomActor.SnapshotWorthwhile; i++) Tell(room, i, new RoomCommand.Join($"u{i}"));
-        await AnswersAsync(ChatRoomActor.SnapshotWorthwhile);
+        for (var i = 1; i <= RoomActor.SnapshotWorthwhile; i++) Tell(room, i, new RoomCommand.Join($"u{i}"));
+        await AnswersAsync(RoomActor.SnapshotWorthwhile);
         await StopAsync(room);
         await AwaitAssertAsync(() => Assert.Equal(1L, _store.Execute("SELECT count(*) FROM ac_snapshot")));
         _store.Execute("DELETE FROM ac_journal WHERE sequence_number > 100");
@@ -250,10 +254,10 @@ public sealed class ChatRoomActorTests : TestKit
 
     internal static ActorSystemSetup SetupOf(TestStore store) => JournalSetup.Setup(store.Address)
         .And(BootstrapSetup.Create().WithConfig(JournalSetup.Config(store.Address).WithFallback(DefaultConfig)))
-        .And(WireSerializer.Setup(ChatRoomWire.Types));
+        .And(WireSerializer.Setup(RoomWire.Types));
 
     private IActorRef Start(string? name = null) =>
-        Sys.ActorOf(Props.Create(() => new ChatRoomActor("raku", _journal, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)), name is null ? null : $"{name}-{++_number}");
+        Sys.ActorOf(Props.Create(() => new RoomActor("raku", _journal, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)), name is null ? null : $"{name}-{++_number}");
 
     private async Task StopAsync(IActorRef room)
     {

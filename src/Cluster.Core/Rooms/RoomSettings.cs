@@ -1,7 +1,7 @@
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Bounds of the chat rooms, already checked.</summary>
-internal sealed record ChatRoomSettings
+internal sealed record RoomSettings
 {
     /// <summary>How long a call is repeated until it is answered.</summary>
     public TimeSpan AskTimeout { get; init; } = TimeSpan.FromSeconds(5);

@@ -1,14 +1,12 @@
 using System.Data.Common;
-using ActorCluster.Downing;
 using ActorCluster.Events;
-using ActorCluster.Persistence;
-using ActorCluster.Settings;
+using ActorCluster.Storage;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>The store as the place where nodes meet, and as the arbiter between them: the first transaction wins.</summary>
 /// <remarks>Thread-safe: one call at a time goes over one connection, which also holds up nobody for longer than a call may take. Belongs to one life.</remarks>
-internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
+internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
 {
     /// <summary>Ended lives that are kept for people to look at. Whoever is not among them reads no row, and knows by that that it is out.</summary>
     private const int EndedKept = 100;
@@ -32,10 +30,10 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
 
     private string Drains => Store.Table("ac_drain");
 
-    public static MeetingPlace At(StoreAddress store, NodeTimes times) => store.IsPostgres ? new PostgresMeetingPlace(store, times) : new SqliteMeetingPlace(store);
+    public static MembershipTable At(StoreAddress store, NodeTimes times) => store.IsPostgres ? new PostgresMembershipTable(store, times) : new SqliteMembershipTable(store);
 
     /// <summary>Writes a row for this life, as starting, and takes the lock that ends with its process.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; to be asked again, since the row may be there.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again, since the row may be there.</exception>
     public Task RegisterAsync(Life self) => CallAsync(async db =>
     {
         Self = self;
@@ -54,18 +52,18 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     });
 
     /// <summary>Raises the pulse and reads all rows.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; the pulse may have been written.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; the pulse may have been written.</exception>
     public Task<Roster> BeatAsync() => CallAsync(async db =>
     {
         await PulseAsync(db).ConfigureAwait(false);
         return await ReadAsync(db).ConfigureAwait(false);
     });
 
-    /// <exception cref="StoreAwayException">The store did not answer.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer.</exception>
     public Task<Roster> ReadAsync() => CallAsync(db => ReadAsync(db));
 
     /// <summary>Writes down by when a member is to be without rooms; null: it need not be. False: no other would be left that takes them.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; it may be written.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
     public Task<bool> DrainAsync(long life, DateTimeOffset? emptyBy) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
@@ -83,7 +81,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     /// <param name="reason">Why.</param>
     /// <param name="inputs">What this life saw, for people.</param>
     /// <returns>True if it is out now by this call.</returns>
-    /// <exception cref="StoreAwayException">The store did not answer; the life may be out.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; the life may be out.</exception>
     public Task<bool> DeclareOutAsync(Life life, OutReason reason, string inputs = "") => CallAsync(async db =>
     {
         if (reason == OutReason.Dead && life.Address != Self!.Address && !MayProveDeaths(db)) return false;
@@ -102,7 +100,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     /// <param name="lives">As they were read last.</param>
     /// <param name="inputs">What this life saw, for people.</param>
     /// <returns>True if any is out now by this call.</returns>
-    /// <exception cref="StoreAwayException">The store did not answer; they may be out.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; they may be out.</exception>
     public Task<bool> CutOffAsync(IReadOnlyCollection<Life> lives, string inputs = "") => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
@@ -114,7 +112,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     });
 
     /// <summary>Makes a new cluster with this life as its founder, if nobody is in one or makes one.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; the next look at the rows tells what came of it.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; the next look at the rows tells what came of it.</exception>
     public Task<bool> FoundAsync(string cluster, string settings, string secretMark) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
@@ -129,7 +127,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     });
 
     /// <summary>This life, whose actor system is a member, becomes one by the store's word; false: it is out, or its cluster is no more.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; asked again, it says the same.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; asked again, it says the same.</exception>
     public Task<bool> EnterAsync(string cluster, string secretMark) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
@@ -144,7 +142,7 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
     });
 
     /// <summary>This life has ended. The last that it does in the store.</summary>
-    /// <exception cref="StoreAwayException">The store did not answer; others find out by themselves.</exception>
+    /// <exception cref="StoreUnavailableException">The store did not answer; others find out by themselves.</exception>
     public Task LeaveAsync(string why) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
@@ -278,11 +276,11 @@ internal abstract class MeetingPlace(StoreAddress store) : IAsyncDisposable
             }
             return await call(_connection).ConfigureAwait(false);
         }
-        catch (Exception cause) when (StoreAwayException.IsCause(cause))
+        catch (Exception cause) when (StoreUnavailableException.IsCause(cause))
         {
             if (_connection is not null) await _connection.DisposeAsync().ConfigureAwait(false); // Whatever it was in the middle of is undone.
             (_connection, _live) = (null, null); // A standby may have other settings under the same version.
-            throw new StoreAwayException(cause.Message, cause);
+            throw new StoreUnavailableException(cause.Message, cause);
         }
         finally
         {

@@ -1,11 +1,13 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Persistence;
 using Google.Protobuf;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Bytes of all that rooms say and keep, by <c>rooms.proto</c>.</summary>
-internal static class ChatRoomWire
+internal static class RoomWire
 {
     public const string Created = "room.created.v1";
     public const string Joined = "room.joined.v1";

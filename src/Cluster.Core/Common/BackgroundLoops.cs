@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Common;
 
 /// <summary>Work in the background that is stopped together. One that throws is logged, and begun again. Thread-safe.</summary>
-internal sealed class Loops
+internal sealed class BackgroundLoops
 {
     private static readonly TimeSpan AgainAfter = TimeSpan.FromSeconds(5);
 

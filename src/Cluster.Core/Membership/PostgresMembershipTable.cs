@@ -1,11 +1,11 @@
 using System.Diagnostics;
-using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Npgsql;
 
-namespace ActorCluster.Nodes;
+namespace ActorCluster.Membership;
 
 /// <summary>On PostgreSQL a life's lock is an advisory one of its connection: the server gives it up when the process, or its machine, is gone.</summary>
-internal sealed class PostgresMeetingPlace(StoreAddress store, NodeTimes times) : MeetingPlace(store)
+internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes times) : MembershipTable(store)
 {
     private long _openedAt;
     private bool _holds;

@@ -1,10 +1,11 @@
+using ActorCluster.Commands;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Changes of messages, and messages with files, one after the other: each is decided by what the store says once those before it are written.</summary>
-internal partial class ChatRoomActor
+internal partial class RoomActor
 {
     private const int ChangesMax = 1_000;
 

@@ -1,12 +1,13 @@
-using ActorCluster.Nodes;
+using ActorCluster.Diagnosis;
+using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.DistributedData;
 
-namespace ActorCluster.Diagnosis;
+namespace ActorCluster.Diagnostics;
 
 /// <summary>Asks shard regions what they do not say by themselves.</summary>
-internal sealed class RegionExam(ActorSystem system)
+internal sealed class RegionChecks(ActorSystem system)
 {
     private static readonly TimeSpan Within = TimeSpan.FromSeconds(4);
 

@@ -1,12 +1,12 @@
 using System.Diagnostics;
-using ActorCluster.Downing;
-using ActorCluster.Nodes;
+using ActorCluster.Membership;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
-namespace ActorCluster.Tests.Nodes;
+namespace ActorCluster.Tests.Membership;
 
-public sealed class SqliteMeetingPlaceTests : MeetingPlaceTests
+public sealed class SqliteMembershipTableTests : MembershipTableTests
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-meeting-");
 
@@ -45,7 +45,7 @@ public sealed class SqliteMeetingPlaceTests : MeetingPlaceTests
             await bob.Place.BeatAsync();
             Assert.NotEqual(row.Pulse, (await SeenAsync(ann, bob)).Pulse);
             var since = Stopwatch.StartNew();
-            await Assert.ThrowsAsync<StoreAwayException>(() => ann.Place.DeclareOutAsync(row, OutReason.CutOff));
+            await Assert.ThrowsAsync<StoreUnavailableException>(() => ann.Place.DeclareOutAsync(row, OutReason.CutOff));
             Assert.True(since.Elapsed < LifeWatch.GapMax, $"It took {since.Elapsed}, in which this node did not pulse.");
         }
         Assert.True(await ann.Place.DeclareOutAsync(await SeenAsync(ann, bob), OutReason.CutOff));
@@ -87,11 +87,11 @@ public sealed class SqliteMeetingPlaceTests : MeetingPlaceTests
         command.ExecuteNonQuery();
     }
 
-    private protected override MeetingPlace NewPlace() => new SqliteMeetingPlace(Store);
+    private protected override MembershipTable NewPlace() => new SqliteMembershipTable(Store);
 
-    private protected override async Task KillAsync(MeetingPlace place)
+    private protected override async Task KillAsync(MembershipTable place)
     {
-        var before = Directory.GetFiles(SqliteMeetingPlace.FolderOf(Store));
+        var before = Directory.GetFiles(SqliteMembershipTable.FolderOf(Store));
         await place.DisposeAsync();
         foreach (var file in before.Where(f => !File.Exists(f))) await File.WriteAllBytesAsync(file, new byte[8]); // Nobody cleans up after it.
     }

@@ -1,6 +1,6 @@
 using System.Data.Common;
-using ActorCluster.Nodes;
-using ActorCluster.Persistence;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 
@@ -14,7 +14,7 @@ internal sealed record TakenJob(string Kind, JobRun Run, int Failures, string Tr
 internal sealed record HeldJob(Guid Id, int Attempt, long Life, bool IsMember, double Progress);
 
 /// <summary>The rows of jobs. Only the life and attempt that a row names can end it, so a job is done once by record.</summary>
-internal sealed class JobLedger(StoreAddress store, StoreSession db)
+internal sealed class JobTable(StoreAddress store, StoreSession db)
 {
     /// <summary>A job that so many nodes have died with is taken for the cause.</summary>
     public const int LossesMax = 10;

@@ -1,9 +1,12 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorCluster.ChatRooms;
+namespace ActorCluster.Rooms;
 
 /// <summary>Goes to a room; the region routes by its name alone. Each is sent again until it is answered, so a lost one is no news.</summary>
 internal interface IRoomMessage : IWire, IDeadLetterSuppression
