@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Controller;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Hosting;
 using Akka.Remote;

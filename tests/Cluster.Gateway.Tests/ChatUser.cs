@@ -95,12 +95,12 @@ internal sealed class ChatUser : IAsyncDisposable
             if (item.Kind == RoomItemKind.Digest)
             {
                 var run = journal.Where(j => j.Seq >= item.From && j.Seq <= item.Seq).Select(j => j.Event).ToList();
-                Assert.Equal((run.Count(e => e is RoomEvent.Joined), run.Count(e => e is RoomEvent.Left), members[item.Seq]), (item.JoinedCount, item.LeftCount, item.Members));
-                Assert.True(run.All(e => e is RoomEvent.Joined or RoomEvent.Left), $"The digest {item} hides something else than joins and leaves.");
+                Assert.Equal((run.Count(e => e is JoinedEvent), run.Count(e => e is LeftEvent), members[item.Seq]), (item.JoinedCount, item.LeftCount, item.Members));
+                Assert.True(run.All(e => e is JoinedEvent or LeftEvent), $"The digest {item} hides something else than joins and leaves.");
                 continue;
             }
             var happened = journal[(int)item.Seq - 1].Event;
-            Assert.Equal((happened.User, (happened as RoomEvent.Said)?.Text ?? ""), (item.User, item.Text));
+            Assert.Equal((happened.User, (happened as SaidEvent)?.Text ?? ""), (item.User, item.Text));
         }
     }
 
@@ -108,8 +108,8 @@ internal sealed class ChatUser : IAsyncDisposable
 
     private static int Change(RoomEvent happened) => happened switch
     {
-        RoomEvent.Created or RoomEvent.Joined => 1,
-        RoomEvent.Left => -1,
+        CreatedEvent or JoinedEvent => 1,
+        LeftEvent => -1,
         _ => 0,
     };
 

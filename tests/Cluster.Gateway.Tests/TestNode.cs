@@ -2,6 +2,7 @@ using System.Security.Claims;
 using ActorCluster.Admin;
 using ActorCluster.Commands;
 using ActorCluster.Gateway.Tests.Hosts;
+using ActorCluster.Membership;
 using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using ActorCluster.Commands;
 using ActorCluster.Controller;
 using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;

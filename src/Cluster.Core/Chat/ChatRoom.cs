@@ -47,21 +47,21 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     /// <inheritdoc cref="IRoomRules.Decide" />
     public RoomDecision Decide(RoomCommand command) => command switch
     {
-        RoomCommand.Create { Title.Length: > TitleCharactersMax } or RoomCommand.Create { Topic.Length: > TopicCharactersMax } => RoomRefusal.TextTooLong,
-        RoomCommand.Say { Text.Length: > TextCharactersMax } or RoomCommand.Edit { Text.Length: > TextCharactersMax } => RoomRefusal.TextTooLong,
-        RoomCommand.Create or RoomCommand.Join when _createdBy is null => Make(command),
-        RoomCommand.Create => RoomRefusal.RoomExists,
-        RoomCommand.Join join => Join(join),
-        RoomCommand.Leave leave => Leave(leave.User),
-        RoomCommand.Manage manage when manage.IsAdmin && _createdBy is not null => Manage(manage, RoomRole.Owner),
-        RoomCommand.Delete delete when delete.IsAdmin && _createdBy is not null => Change(delete, new RoomMember(delete.User, 0, RoomRole.Owner)),
+        CreateCommand { Title.Length: > TitleCharactersMax } or CreateCommand { Topic.Length: > TopicCharactersMax } => RoomRefusal.TextTooLong,
+        SayCommand { Text.Length: > TextCharactersMax } or EditCommand { Text.Length: > TextCharactersMax } => RoomRefusal.TextTooLong,
+        CreateCommand or JoinCommand when _createdBy is null => Make(command),
+        CreateCommand => RoomRefusal.RoomExists,
+        JoinCommand join => Join(join),
+        LeaveCommand leave => Leave(leave.User),
+        ManageCommand manage when manage.IsAdmin && _createdBy is not null => Manage(manage, RoomRole.Owner),
+        DeleteCommand delete when delete.IsAdmin && _createdBy is not null => Change(delete, new RoomMember(delete.User, 0, RoomRole.Owner)),
         _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,
-        RoomCommand.Manage manage => Manage(manage, _members[manage.User].Role),
-        RoomCommand.Delete delete => Change(delete, _members[delete.User]),
+        ManageCommand manage => Manage(manage, _members[manage.User].Role),
+        DeleteCommand delete => Change(delete, _members[delete.User]),
         _ when _isClosed => RoomRefusal.Closed,
-        RoomCommand.Say say when say.Found.Count < say.Files.Count => RoomRefusal.NoSuchFile,
-        RoomCommand.Say say => new RoomEvent.Said(say.User, say.Text) { Reply = say.Reply, Files = say.Found },
-        RoomCommand.Change change => Change(change, _members[change.User]),
+        SayCommand say when say.Found.Count < say.Files.Count => RoomRefusal.NoSuchFile,
+        SayCommand say => new SaidEvent(say.User, say.Text) { Reply = say.Reply, Files = say.Found },
+        ChangeCommand change => Change(change, _members[change.User]),
         _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
     };
 
@@ -69,15 +69,15 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     {
         switch (happened)
         {
-            case RoomEvent.Created created:
+            case CreatedEvent created:
                 (_createdBy, _isOwned) = (created.User, created.IsOwned);
                 return _kind == RoomKind.Direct ? [.. RoomKey.PeopleOf(key).Select(user => Set(user, seq, RoomRole.Member))] : [Set(created.User, seq, created.IsOwned ? RoomRole.Owner : RoomRole.Member)];
-            case RoomEvent.Joined(var user):
+            case JoinedEvent(var user):
                 _invited.Remove(user);
                 return [Set(user, seq, _isOwned && _members.Count == 0 ? RoomRole.Owner : RoomRole.Member)];
-            case RoomEvent.Left(var user):
+            case LeftEvent(var user):
                 return Remove(user);
-            case RoomEvent.Managed managed:
+            case ManagedEvent managed:
                 return Apply(managed);
             default:
                 return []; // A message changes nobody's membership.
@@ -100,29 +100,29 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     private RoomDecision Make(RoomCommand command) => (_kind, command) switch
     {
-        (RoomKind.Direct, _) => RoomKey.PeopleOf(key).Contains(command.User) ? new RoomEvent.Created(command.User) : RoomRefusal.NotInvited,
-        (RoomKind.Private, RoomCommand.Join) => RoomRefusal.NotInvited,
-        (_, RoomCommand.Create create) => new RoomEvent.Created(create.User) { IsOwned = true, Title = create.Title, Topic = create.Topic },
-        _ => new RoomEvent.Created(command.User) { IsOwned = true },
+        (RoomKind.Direct, _) => RoomKey.PeopleOf(key).Contains(command.User) ? new CreatedEvent(command.User) : RoomRefusal.NotInvited,
+        (RoomKind.Private, JoinCommand) => RoomRefusal.NotInvited,
+        (_, CreateCommand create) => new CreatedEvent(create.User) { IsOwned = true, Title = create.Title, Topic = create.Topic },
+        _ => new CreatedEvent(command.User) { IsOwned = true },
     };
 
-    private RoomDecision Join(RoomCommand.Join join)
+    private RoomDecision Join(JoinCommand join)
     {
         if (_members.TryGetValue(join.User, out var known)) return new(null, KnownSeq: known.Since);
         if (_kind == RoomKind.Direct || (_kind == RoomKind.Private && !join.IsAdmin && !_invited.Contains(join.User))) return RoomRefusal.NotInvited;
         if (_banned.Contains(join.User)) return RoomRefusal.Removed;
         if (_isClosed) return RoomRefusal.Closed;
-        return _members.Count >= MembersMax ? RoomRefusal.RoomFull : new RoomEvent.Joined(join.User);
+        return _members.Count >= MembersMax ? RoomRefusal.RoomFull : new JoinedEvent(join.User);
     }
 
     private RoomDecision Leave(string user)
     {
         if (_kind == RoomKind.Direct) return default;
-        if (_members.ContainsKey(user)) return new RoomEvent.Left(user);
-        return _invited.Contains(user) ? new RoomEvent.Managed(user, RoomAct.Remove, user, "") : default; // He declines.
+        if (_members.ContainsKey(user)) return new LeftEvent(user);
+        return _invited.Contains(user) ? new ManagedEvent(user, RoomAct.Remove, user, "") : default; // He declines.
     }
 
-    private RoomDecision Manage(RoomCommand.Manage manage, RoomRole own)
+    private RoomDecision Manage(ManageCommand manage, RoomRole own)
     {
         var needed = manage.Act switch
         {
@@ -152,26 +152,26 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         if (refusal != RoomRefusal.None || !isNews) return refusal;
         return manage.Act switch
         {
-            RoomAct.Title or RoomAct.Topic => new RoomEvent.Managed(manage.User, manage.Act, "", manage.Text),
-            RoomAct.Close or RoomAct.Open => new RoomEvent.Managed(manage.User, manage.Act, "", ""),
-            _ => new RoomEvent.Managed(manage.User, manage.Act, manage.Whom, ""),
+            RoomAct.Title or RoomAct.Topic => new ManagedEvent(manage.User, manage.Act, "", manage.Text),
+            RoomAct.Close or RoomAct.Open => new ManagedEvent(manage.User, manage.Act, "", ""),
+            _ => new ManagedEvent(manage.User, manage.Act, manage.Whom, ""),
         };
     }
 
-    private RoomDecision Change(RoomCommand.Change change, RoomMember own)
+    private RoomDecision Change(ChangeCommand change, RoomMember own)
     {
         if (change.Original is not { IsDeleted: false } message || change.Of < ReadsFrom(own.User)) return RoomRefusal.NoSuchMessage;
         var isOwn = message.User == own.User;
-        RoomEvent.Changed changed;
+        ChangedEvent changed;
         switch (change)
         {
-            case RoomCommand.Edit edit when isOwn:
-                changed = new RoomEvent.Edited(own.User, edit.Of, edit.Text);
+            case EditCommand edit when isOwn:
+                changed = new EditedEvent(own.User, edit.Of, edit.Text);
                 return edit.Text == message.Text ? default : changed;
-            case RoomCommand.Delete delete when isOwn || own.Role >= RoomRole.Moderator:
-                return new RoomEvent.Deleted(own.User, delete.Of);
-            case RoomCommand.React react:
-                changed = new RoomEvent.Reacted(own.User, react.Of, react.Emoji, react.IsOff);
+            case DeleteCommand delete when isOwn || own.Role >= RoomRole.Moderator:
+                return new DeletedEvent(own.User, delete.Of);
+            case ReactCommand react:
+                changed = new ReactedEvent(own.User, react.Of, react.Emoji, react.IsOff);
                 if (changed.Apply(message, 0) == message) return default;
                 var same = message.Reactions.FirstOrDefault(r => r.Emoji == react.Emoji);
                 return !react.IsOff && (same is null ? message.Reactions.Count >= ReactionsMax : same.Users.Count >= ReactingMax) ? RoomRefusal.TooManyReactions : changed;
@@ -180,7 +180,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         }
     }
 
-    private IReadOnlyList<MemberChange> Apply(RoomEvent.Managed managed)
+    private IReadOnlyList<MemberChange> Apply(ManagedEvent managed)
     {
         switch (managed.Act)
         {

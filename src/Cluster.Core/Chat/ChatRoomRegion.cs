@@ -25,7 +25,7 @@ internal static class ChatRoomRegion
         return ShardRegions.StartAsync(
             system,
             TypeName,
-            room => Props.Create<RoomActor>(room, journal, retention, time ?? TimeProvider.System, notice ?? (static _ => { })), // An expression would be compiled for each room.
+            room => Props.Create<ChatRoomActor>(room, journal, retention, time ?? TimeProvider.System, notice ?? (static _ => { })), // An expression would be compiled for each room.
             Extractor,
             settings.Role,
             settings.PassivateAfter,

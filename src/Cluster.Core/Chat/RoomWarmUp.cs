@@ -45,7 +45,7 @@ internal static class RoomWarmUp
 
         async Task LiveAsync(int messages, CancellationToken over)
         {
-            var owner = system.ActorOf(Props.Create<RoomActor>(room, journal, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System));
+            var owner = system.ActorOf(Props.Create<ChatRoomActor>(room, journal, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System));
             try
             {
                 var client = new ClientId((UInt128)Random.Shared.NextInt64());
@@ -59,6 +59,6 @@ internal static class RoomWarmUp
         }
 
         RoomCall Call(ClientId client, int number) =>
-            new(room, number, number == 1 ? new RoomCommand.Join("me") : new RoomCommand.Say("me", "Can you hear me?"), new CommandId(client, number), number - 1);
+            new(room, number, number == 1 ? new JoinCommand("me") : new SayCommand("me", "Can you hear me?"), new CommandId(client, number), number - 1);
     }
 }

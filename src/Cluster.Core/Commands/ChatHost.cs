@@ -71,10 +71,10 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         Task<RoomReply> SendAsync(RoomCall call) => Call(new PendingCall<RoomReply>(call.Number, call.Room, call) { GiveUpAtMs = GiveUpAtMs() });
     }
 
-    public Task<RoomStanding> StandingAsync(string room, string user, bool withConference = false)
+    public Task<RoomStanding> StandingAsync(string room, string user, bool withState = false)
     {
         var number = _calls.NextNumber();
-        return Call(new PendingCall<RoomStanding>(number, room, new RoomQuestion(room, number, user, withConference)) { GiveUpAtMs = GiveUpAtMs() });
+        return Call(new PendingCall<RoomStanding>(number, room, new RoomQuestion(room, number, user, withState)) { GiveUpAtMs = GiveUpAtMs() });
     }
 
     public void Follow(string room, IRoomListener listener)

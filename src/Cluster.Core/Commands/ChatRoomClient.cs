@@ -10,29 +10,29 @@ internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable
     private readonly RoomCalls _calls = new(host);
 
     public Task<RoomReply> CreateAsync(string room, string user, string title = "", string topic = "", CancellationToken cancel = default) =>
-        CallAsync(room, new RoomCommand.Create(ChatNames.User(user)) { Title = ChatNames.Line(title), Topic = ChatNames.Line(topic) }, null, cancel);
+        CallAsync(room, new CreateCommand(ChatNames.User(user)) { Title = ChatNames.Line(title), Topic = ChatNames.Line(topic) }, null, cancel);
 
-    public Task<RoomReply> JoinAsync(string room, string user, CancellationToken cancel = default) => CallAsync(room, new RoomCommand.Join(ChatNames.User(user)), null, cancel);
+    public Task<RoomReply> JoinAsync(string room, string user, CancellationToken cancel = default) => CallAsync(room, new JoinCommand(ChatNames.User(user)), null, cancel);
 
-    public Task<RoomReply> LeaveAsync(string room, string user, CancellationToken cancel = default) => CallAsync(room, new RoomCommand.Leave(ChatNames.User(user)), null, cancel);
+    public Task<RoomReply> LeaveAsync(string room, string user, CancellationToken cancel = default) => CallAsync(room, new LeaveCommand(ChatNames.User(user)), null, cancel);
 
     public Task<RoomReply> SayAsync(string room, string user, string text, Guid? once = null, CancellationToken cancel = default) =>
-        CallAsync(room, new RoomCommand.Say(ChatNames.User(user), ChatNames.Text(text)), once, cancel);
+        CallAsync(room, new SayCommand(ChatNames.User(user), ChatNames.Text(text)), once, cancel);
 
     public Task<RoomReply> DoAsync(string room, string user, RoomAct act, string? whom = null, string text = "", bool isAdmin = false, CancellationToken cancel = default)
     {
         if (!Enum.IsDefined(act)) throw new ArgumentOutOfRangeException(nameof(act), act, "There is no such act.");
         if (act is RoomAct.Title or RoomAct.Topic or RoomAct.Close or RoomAct.Open != whom is null) throw new ArgumentException($"{act} {(whom is null ? "is done to somebody; name him" : "concerns the room; name nobody")}.", nameof(whom));
-        return CallAsync(room, new RoomCommand.Manage(ChatNames.User(user), act, whom is null ? "" : ChatNames.User(whom), ChatNames.Line(text)) { IsAdmin = isAdmin }, null, cancel);
+        return CallAsync(room, new ManageCommand(ChatNames.User(user), act, whom is null ? "" : ChatNames.User(whom), ChatNames.Line(text)) { IsAdmin = isAdmin }, null, cancel);
     }
 
     public Task<RoomReply> EditAsync(string room, string user, long seq, string text, CancellationToken cancel = default) =>
-        CallAsync(room, new RoomCommand.Edit(ChatNames.User(user), seq, ChatNames.Text(text)), null, cancel);
+        CallAsync(room, new EditCommand(ChatNames.User(user), seq, ChatNames.Text(text)), null, cancel);
 
-    public Task<RoomReply> DeleteAsync(string room, string user, long seq, CancellationToken cancel = default) => CallAsync(room, new RoomCommand.Delete(ChatNames.User(user), seq), null, cancel);
+    public Task<RoomReply> DeleteAsync(string room, string user, long seq, CancellationToken cancel = default) => CallAsync(room, new DeleteCommand(ChatNames.User(user), seq), null, cancel);
 
     public Task<RoomReply> ReactAsync(string room, string user, long seq, string emoji, bool isOff = false, CancellationToken cancel = default) => ChatNames.IsEmoji(emoji)
-        ? CallAsync(room, new RoomCommand.React(ChatNames.User(user), seq, emoji, isOff), null, cancel)
+        ? CallAsync(room, new ReactCommand(ChatNames.User(user), seq, emoji, isOff), null, cancel)
         : throw new ArgumentException($"'{emoji}' is no emoji of 1 to {ChatNames.EmojiMax} UTF-16 code units.", nameof(emoji));
 
     public async Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default) =>
@@ -75,7 +75,7 @@ internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable
     }
 
     public async Task<bool> IsMemberAsync(string room, string user, CancellationToken cancel = default) =>
-        (await _calls.StandingAsync(KeyOf(room), ChatNames.User(user), withConference: false, cancel).ConfigureAwait(false)).JoinedSeq > 0;
+        (await _calls.StandingAsync(KeyOf(room), ChatNames.User(user), withState: false, cancel).ConfigureAwait(false)).JoinedSeq > 0;
 
     public void Dispose() => _calls.Dispose();
 

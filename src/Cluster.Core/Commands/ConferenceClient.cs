@@ -16,12 +16,12 @@ internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposab
         return plan.Fault() is { } fault ? throw new ArgumentException(fault, nameof(plan)) : CallAsync(conference, new ConferenceCommand.Schedule(ChatNames.User(host), plan), null, cancel);
     }
 
-    public Task<RoomReply> JoinAsync(string conference, string user, CancellationToken cancel = default) => CallAsync(conference, new RoomCommand.Join(ChatNames.User(user)), null, cancel);
+    public Task<RoomReply> JoinAsync(string conference, string user, CancellationToken cancel = default) => CallAsync(conference, new JoinCommand(ChatNames.User(user)), null, cancel);
 
-    public Task<RoomReply> LeaveAsync(string conference, string user, CancellationToken cancel = default) => CallAsync(conference, new RoomCommand.Leave(ChatNames.User(user)), null, cancel);
+    public Task<RoomReply> LeaveAsync(string conference, string user, CancellationToken cancel = default) => CallAsync(conference, new LeaveCommand(ChatNames.User(user)), null, cancel);
 
     public Task<RoomReply> SayAsync(string conference, string user, string text, Guid? once = null, CancellationToken cancel = default) =>
-        CallAsync(conference, new RoomCommand.Say(ChatNames.User(user), ChatNames.Text(text)), once, cancel);
+        CallAsync(conference, new SayCommand(ChatNames.User(user), ChatNames.Text(text)), once, cancel);
 
     public Task<RoomReply> DoAsync(string conference, string user, ConferenceAct act, string? whom = null, MediaKinds sends = MediaKinds.None, CancellationToken cancel = default)
     {
@@ -31,7 +31,7 @@ internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposab
 
     public async Task<ConferenceView?> ViewAsync(string conference, CancellationToken cancel = default)
     {
-        var standing = await _calls.StandingAsync(KeyOf(conference), "", withConference: true, cancel).ConfigureAwait(false);
+        var standing = await _calls.StandingAsync(KeyOf(conference), "", withState: true, cancel).ConfigureAwait(false);
         return standing.Conference is { } state ? ConferenceView.Of(state, standing.Head) : null;
     }
 
@@ -57,7 +57,7 @@ internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposab
         var entry = new ConferenceEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), KindOf(item.Event), item.Event.User);
         return item.Event switch
         {
-            RoomEvent.Said said => entry with { Text = said.Text },
+            SaidEvent said => entry with { Text = said.Text },
             ConferenceEvent.Did did => entry with { Act = did.Act, Whom = did.Whom, Sends = did.Sends },
             ConferenceEvent.Placed(var media) => entry with { Node = media.Node, Text = media.Reason },
             _ => entry,
@@ -66,10 +66,10 @@ internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposab
 
     private static ConferenceEntryKind KindOf(RoomEvent happened) => happened switch
     {
-        RoomEvent.Created => ConferenceEntryKind.Created,
-        RoomEvent.Joined => ConferenceEntryKind.Joined,
-        RoomEvent.Left => ConferenceEntryKind.Left,
-        RoomEvent.Said => ConferenceEntryKind.Said,
+        CreatedEvent => ConferenceEntryKind.Created,
+        JoinedEvent => ConferenceEntryKind.Joined,
+        LeftEvent => ConferenceEntryKind.Left,
+        SaidEvent => ConferenceEntryKind.Said,
         ConferenceEvent.Scheduled => ConferenceEntryKind.Scheduled,
         ConferenceEvent.Waits => ConferenceEntryKind.Waits,
         ConferenceEvent.Placed => ConferenceEntryKind.Placed,

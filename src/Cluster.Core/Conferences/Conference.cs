@@ -66,14 +66,14 @@ internal sealed class Conference : IRoomRules
     {
         ConferenceCommand.Schedule when _madeBy is not null => Refuse(RoomRefusal.RoomExists),
         ConferenceCommand.Schedule schedule => new(new ConferenceEvent.Scheduled(schedule.User, schedule.Plan)),
-        RoomCommand.Create when _madeBy is not null => Refuse(RoomRefusal.RoomExists),
-        RoomCommand.Create create => new(new RoomEvent.Created(create.User) { IsAttended = create.IsAttended }),
-        RoomCommand.Leave or ConferenceCommand.Lose => new(Of(command.User).Standing is PersonStanding.Here or PersonStanding.Waiting ? new RoomEvent.Left(command.User) : null),
+        CreateCommand when _madeBy is not null => Refuse(RoomRefusal.RoomExists),
+        CreateCommand create => new(new CreatedEvent(create.User) { IsAttended = create.IsAttended }),
+        LeaveCommand or ConferenceCommand.Lose => new(Of(command.User).Standing is PersonStanding.Here or PersonStanding.Waiting ? new LeftEvent(command.User) : null),
         ConferenceCommand.Place place => new(_madeBy is null || place.Media == _media ? null : new ConferenceEvent.Placed(place.Media)),
         _ when _hasEnded => Refuse(RoomRefusal.Ended),
-        RoomCommand.Join join => Join(join, nowUnixMs),
-        RoomCommand.Say { Text.Length: > ChatRoom.TextCharactersMax } => Refuse(RoomRefusal.TextTooLong),
-        RoomCommand.Say say => JoinedSeq(say.User) > 0 ? new(new RoomEvent.Said(say.User, say.Text)) : Refuse(RoomRefusal.NotInRoom),
+        JoinCommand join => Join(join, nowUnixMs),
+        SayCommand { Text.Length: > ChatRoom.TextCharactersMax } => Refuse(RoomRefusal.TextTooLong),
+        SayCommand say => JoinedSeq(say.User) > 0 ? new(new SaidEvent(say.User, say.Text)) : Refuse(RoomRefusal.NotInRoom),
         ConferenceCommand.Do act => Do(act),
         _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
     };
@@ -85,8 +85,8 @@ internal sealed class Conference : IRoomRules
         {
             ConferenceEvent.Did { Act: ConferenceAct.End } => [MemberChange.Gone("")],
             ConferenceEvent.Did { Act: ConferenceAct.Remove or ConferenceAct.Host or ConferenceAct.Unhost } did => [Listed(did.Whom)],
-            ConferenceEvent.Scheduled or RoomEvent.Created or RoomEvent.Joined => [Listed(happened.User)],
-            RoomEvent.Left when !_hasEnded => [Listed(happened.User)],
+            ConferenceEvent.Scheduled or CreatedEvent or JoinedEvent => [Listed(happened.User)],
+            LeftEvent when !_hasEnded => [Listed(happened.User)],
             _ => [],
         };
     }
@@ -102,20 +102,20 @@ internal sealed class Conference : IRoomRules
                 (_madeBy, _plan) = (user, plan);
                 Set(new Person(user, PersonStanding.Welcome, seq, IsHost: true));
                 break;
-            case RoomEvent.Created created:
+            case CreatedEvent created:
                 _madeBy = created.User;
                 Set(new Person(created.User, PersonStanding.Here, seq, IsHost: true, IsAttended: created.IsAttended));
                 break;
-            case RoomEvent.Joined joined:
+            case JoinedEvent joined:
                 Set(LetIn(Of(joined.User), seq).As(PersonStanding.Here, seq) with { IsAttended = joined.IsAttended });
                 break;
             case ConferenceEvent.Waits(var user):
                 Set(Of(user).As(PersonStanding.Waiting, seq));
                 break;
-            case RoomEvent.Left(var user) when Of(user) is { Standing: PersonStanding.Waiting, IsHost: false }:
+            case LeftEvent(var user) when Of(user) is { Standing: PersonStanding.Waiting, IsHost: false }:
                 Forget(user);
                 break;
-            case RoomEvent.Left(var user):
+            case LeftEvent(var user):
                 Set(Of(user).As(PersonStanding.Welcome, seq));
                 break;
             case ConferenceEvent.Did did:
@@ -129,13 +129,16 @@ internal sealed class Conference : IRoomRules
         }
     }
 
+    IRoomState? IRoomRules.StateFor(string user) => StateFor(user);
+
+    /// <inheritdoc cref="IRoomRules.StateFor" />
     public ConferenceState? StateFor(string user) => _madeBy is null || (user.Length > 0 && Of(user) is not ({ Standing: PersonStanding.Here } or { IsHost: true })) ? null : State();
 
     public RoomSnapshot Save(IReadOnlyList<ClientCommands> clients) => new(_madeBy, [], clients, _madeBy is null ? null : State());
 
     public void Restore(RoomSnapshot snapshot)
     {
-        if (snapshot.Conference is not { } state) return;
+        if (snapshot.State is not ConferenceState state) return;
         (_madeBy, _plan, _isStarted, _isLocked, _hasEnded, _media) = (state.MadeBy, state.Plan, state.IsStarted, state.IsLocked, state.HasEnded, state.Media);
         _isPinned = state.IsPinned;
         foreach (var person in state.People) Set(person);
@@ -149,9 +152,9 @@ internal sealed class Conference : IRoomRules
 
     private static Person LetIn(Person person, long seq) => person.Standing == PersonStanding.Waiting ? person with { ReadsFrom = seq } : person;
 
-    private RoomDecision Join(RoomCommand.Join join, long nowUnixMs)
+    private RoomDecision Join(JoinCommand join, long nowUnixMs)
     {
-        if (_madeBy is null) return new(new RoomEvent.Created(join.User) { IsAttended = join.IsAttended });
+        if (_madeBy is null) return new(new CreatedEvent(join.User) { IsAttended = join.IsAttended });
         var person = Of(join.User);
         var isStranger = person is { Standing: PersonStanding.None or PersonStanding.Waiting, IsHost: false };
         var isOpen = _isStarted || _plan.Starts is not { } starts || nowUnixMs >= starts.ToUnixTimeMilliseconds();
@@ -163,7 +166,7 @@ internal sealed class Conference : IRoomRules
             PersonStanding.Waiting when isStranger && (_plan.HasLobby || !isOpen) => Refuse(RoomRefusal.Waiting),
             _ when isStranger && (_plan.HasLobby || !isOpen) => _waiting < WaitingMax ? new(new ConferenceEvent.Waits(join.User), RoomRefusal.Waiting) : Refuse(RoomRefusal.RoomFull),
             _ when Members >= _plan.PeopleMax => Refuse(RoomRefusal.RoomFull),
-            _ => new(new RoomEvent.Joined(join.User) { IsAttended = join.IsAttended }),
+            _ => new(new JoinedEvent(join.User) { IsAttended = join.IsAttended }),
         };
     }
 

@@ -1,3 +1,4 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Conferences;
@@ -10,6 +11,10 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
     {
         /// <inheritdoc />
         public override uint Mark => MarkOf("schedule");
+
+        public override CommandIntent? Intent => CommandIntent.Create;
+
+        public override Rejection? Validate(RoomKind kind) => Plan.Fault() is { } fault ? Rejection.Invalid("plan", fault) : null;
     }
 
     /// <summary>Does something in it.</summary>
@@ -21,6 +26,13 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
     {
         /// <inheritdoc />
         public override uint Mark => MarkOf("do", whom: Whom, number: ((long)Act << 8) + (long)Sends);
+
+        public override int TextLength => Whom.Length;
+
+        public override Rejection? Validate(RoomKind kind) =>
+            !Enum.IsDefined(Act) ? Rejection.OutOfRange("act", "There is no such act.")
+            : Whom.Length == 0 || ChatNames.IsUser(Whom) ? null
+            : Rejection.Invalid("whom", $"whom has 1 to {ChatNames.CharactersMax} characters and no control characters.");
     }
 
     /// <summary>Its audio and video go over another node from now on. Never from outside.</summary>

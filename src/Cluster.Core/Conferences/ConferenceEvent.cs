@@ -6,18 +6,36 @@ namespace ActorCluster.Conferences;
 internal abstract record ConferenceEvent(string User) : RoomEvent(User)
 {
     /// <summary>It exists, with the user its host.</summary>
-    public sealed record Scheduled(string User, ConferencePlan Plan) : ConferenceEvent(User);
+    public sealed record Scheduled(string User, ConferencePlan Plan) : ConferenceEvent(User)
+    {
+        public override string Kind => "scheduled";
+    }
 
     /// <summary>The user waits to be let in.</summary>
-    public sealed record Waits(string User) : ConferenceEvent(User);
+    public sealed record Waits(string User) : ConferenceEvent(User)
+    {
+        public override string Kind => "waits";
+    }
 
     /// <summary>Its audio and video go over another node, or over none: who sends and receives begins anew there.</summary>
-    public sealed record Placed(MediaPlace Media) : ConferenceEvent("");
+    public sealed record Placed(MediaPlace Media) : ConferenceEvent("")
+    {
+        public override string Kind => "placed";
+
+        public override int TextLength => Media.Node.Length + Media.Reason.Length;
+    }
 
     /// <summary>The user did something.</summary>
     /// <param name="User">Who.</param>
     /// <param name="Act">What.</param>
     /// <param name="Whom">To whom, never empty where it concerns one person.</param>
     /// <param name="Sends">With <see cref="ConferenceAct.Send"/>.</param>
-    public sealed record Did(string User, ConferenceAct Act, string Whom, MediaKinds Sends) : ConferenceEvent(User);
+    public sealed record Did(string User, ConferenceAct Act, string Whom, MediaKinds Sends) : ConferenceEvent(User)
+    {
+        public override string Kind => "did";
+
+        public override int TextLength => Whom.Length;
+
+        public override bool EndsMembershipOf(string user) => Act == ConferenceAct.End || (Act == ConferenceAct.Remove && user == Whom);
+    }
 }

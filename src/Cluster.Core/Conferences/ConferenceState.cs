@@ -1,3 +1,5 @@
+using ActorCluster.Rooms;
+
 namespace ActorCluster.Conferences;
 
 /// <summary>All that a conference knows, for snapshots and for those who ask.</summary>
@@ -8,8 +10,19 @@ namespace ActorCluster.Conferences;
 /// <param name="HasEnded">For good.</param>
 /// <param name="People">Whom it knows, the earliest first.</param>
 /// <param name="Media">Where its audio and video are.</param>
-internal sealed record ConferenceState(string MadeBy, ConferencePlan Plan, bool IsStarted, bool IsLocked, bool HasEnded, IReadOnlyList<Person> People, MediaPlace Media)
+internal sealed record ConferenceState(
+    string MadeBy, ConferencePlan Plan, bool IsStarted, bool IsLocked, bool HasEnded, IReadOnlyList<Person> People, MediaPlace Media)
+    : IRoomState
 {
     /// <inheritdoc cref="Conference.IsPinned" />
     public bool IsPinned { get; init; }
+}
+
+internal static class ConferenceStandings
+{
+    extension(RoomStanding standing)
+    {
+        /// <summary>What the user may know of the conference; null for nothing.</summary>
+        public ConferenceState? Conference => standing.State as ConferenceState;
+    }
 }

@@ -1,21 +1,51 @@
+using ActorCluster.Rooms;
+using Google.Protobuf;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Conferences.ConferenceWire>]
+
 namespace ActorCluster.Conferences;
 
 /// <summary>Bytes of what conferences keep and say, by <c>conferences.proto</c>.</summary>
-internal static class ConferenceWire
+internal sealed class ConferenceWire : IRoomCodec
 {
-    public const string Scheduled = "conference.scheduled.v1";
-    public const string Waits = "conference.waits.v1";
-    public const string Did = "conference.did.v1";
-    public const string Placed = "conference.placed.v1";
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<ConferenceCommand.Schedule>(
+            4, "Schedule",
+            schedule => new() { Plan = ToWire(schedule.Plan).ToByteString() },
+            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan))));
+        codecs.Command<ConferenceCommand.Do>(
+            5, "Do",
+            action => new() { Deed = ToWire(action.Act, action.Whom, action.Sends).ToByteString() },
+            wire => ReadCommand(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed)));
+        codecs.Event<ConferenceEvent.Scheduled>(
+            "conference.scheduled.v1",
+            scheduled => new() { Plan = ToWire(scheduled.Plan).ToByteString() },
+            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan))));
+        codecs.Event<ConferenceEvent.Waits>("conference.waits.v1", _ => new(), wire => new(wire.User));
+        codecs.Event<ConferenceEvent.Did>(
+            "conference.did.v1",
+            did => new() { Deed = ToWire(did.Act, did.Whom, did.Sends).ToByteString() },
+            wire => ReadEvent(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed)));
+        codecs.Event<ConferenceEvent.Placed>(
+            "conference.placed.v1",
+            placed => new() { Place = ToWire(placed.Media).ToByteString() },
+            wire => new(From(Wire.Place.Parser.ParseFrom(wire.Place))));
+        codecs.State(RoomWire.UnnamedState, state => ToWire(state).ToByteString(), bytes => From(Wire.State.Parser.ParseFrom(bytes)));
+    }
 
-    public static Wire.Plan ToWire(ConferencePlan plan)
+    private static ConferenceCommand.Do ReadCommand(string user, Wire.Deed deed) => new(user, ActOf(deed), deed.Whom, (MediaKinds)deed.Sends);
+
+    private static ConferenceEvent.Did ReadEvent(string user, Wire.Deed deed) => new(user, ActOf(deed), deed.Whom, (MediaKinds)deed.Sends);
+
+    private static Wire.Plan ToWire(ConferencePlan plan)
     {
         var wire = new Wire.Plan { Expected = plan.Expected, Media = (int)plan.Media, HasLobby = plan.HasLobby, PeopleMax = plan.PeopleMax };
         if (plan.Starts is { } starts) wire.StartsUnixMs = starts.ToUnixTimeMilliseconds();
         return wire;
     }
 
-    public static ConferencePlan From(Wire.Plan wire) => new()
+    private static ConferencePlan From(Wire.Plan wire) => new()
     {
         Starts = wire.HasStartsUnixMs ? DateTimeOffset.FromUnixTimeMilliseconds(wire.StartsUnixMs) : null,
         Expected = wire.Expected,
@@ -24,17 +54,17 @@ internal static class ConferenceWire
         PeopleMax = wire.PeopleMax,
     };
 
-    public static Wire.Deed ToWire(ConferenceAct act, string whom, MediaKinds sends) => new() { Act = (int)act, Whom = whom, Sends = (int)sends };
+    private static Wire.Deed ToWire(ConferenceAct act, string whom, MediaKinds sends) => new() { Act = (int)act, Whom = whom, Sends = (int)sends };
 
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
-    public static ConferenceAct ActOf(Wire.Deed deed) =>
+    private static ConferenceAct ActOf(Wire.Deed deed) =>
         Enum.IsDefined((ConferenceAct)deed.Act) ? (ConferenceAct)deed.Act : throw new InvalidDataException($"A conference knows no act {deed.Act}; update this node.");
 
-    public static Wire.Place ToWire(MediaPlace media) => new() { Node = media.Node, Life = media.Life, Reason = media.Reason };
+    private static Wire.Place ToWire(MediaPlace media) => new() { Node = media.Node, Life = media.Life, Reason = media.Reason };
 
-    public static MediaPlace From(Wire.Place? wire) => wire is null || wire.Life == 0 && wire.Reason.Length == 0 ? MediaPlace.None : new MediaPlace(wire.Node, wire.Life, wire.Reason);
+    private static MediaPlace From(Wire.Place? wire) => wire is null || wire.Life == 0 && wire.Reason.Length == 0 ? MediaPlace.None : new MediaPlace(wire.Node, wire.Life, wire.Reason);
 
-    public static Wire.State ToWire(ConferenceState state)
+    private static Wire.State ToWire(ConferenceState state)
     {
         var wire = new Wire.State { MadeBy = state.MadeBy, Plan = ToWire(state.Plan), IsStarted = state.IsStarted, IsLocked = state.IsLocked, HasEnded = state.HasEnded, Media = ToWire(state.Media), IsPinned = state.IsPinned };
         foreach (var person in state.People)
@@ -55,7 +85,7 @@ internal static class ConferenceWire
         return wire;
     }
 
-    public static ConferenceState From(Wire.State wire) => new(
+    private static ConferenceState From(Wire.State wire) => new(
         wire.MadeBy,
         From(wire.Plan),
         wire.IsStarted,

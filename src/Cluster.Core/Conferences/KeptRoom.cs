@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorCluster.Commands;
 using ActorCluster.Media;
 using ActorCluster.Placement;
 using ActorCluster.Rooms;
@@ -108,7 +107,7 @@ internal sealed class KeptRoom
         try
         {
             var key = ConferenceKey.Of(_name);
-            var standing = await _calls.StandingAsync(key, "", withConference: true, _lost.Token).ConfigureAwait(false);
+            var standing = await _calls.StandingAsync(key, "", withState: true, _lost.Token).ConfigureAwait(false);
             if (standing.Conference is not { } state || state.Media.Life != _life)
                 throw new MediaException(MediaFailure.NotThere, standing.Conference?.Media.Node is { Length: > 0 } node ? $"Conference {_name} goes over {node}. Begin anew there." : $"Conference {_name} goes over no node yet. Ask again.");
             lock (_conference) _conference.Restore(new RoomSnapshot(null, [], [], state));
@@ -142,7 +141,7 @@ internal sealed class KeptRoom
                 Note();
                 switch (item.Event)
                 {
-                    case RoomEvent.Left(var user):
+                    case LeftEvent(var user):
                         await RemoveAsync(user).ConfigureAwait(false);
                         break;
                     case ConferenceEvent.Did { Act: ConferenceAct.Remove } removed:

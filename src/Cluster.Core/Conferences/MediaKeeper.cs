@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorCluster.Commands;
 using ActorCluster.Media;
 using ActorCluster.Placement;
 using ActorCluster.Rooms;
@@ -42,7 +41,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
     /// <param name="life">Of this node.</param>
     /// <param name="emptyBy">When this node should carry none any more; null: it does not drain.</param>
     /// <param name="log">For the operator.</param>
-    public MediaKeeper(IMediaServer server, IMediaRooms places, IChatHost host, Action<IRoomMessage> tell, long life, Func<DateTimeOffset?> emptyBy, ILogger log)
+    public MediaKeeper(IMediaServer server, IMediaRooms places, IRoomHost host, Action<IRoomMessage> tell, long life, Func<DateTimeOffset?> emptyBy, ILogger log)
     {
         (_server, _places, _tell, _life, _emptyBy, _log, _calls) = (server, places, tell, life, emptyBy, log, new RoomCalls(host));
         _reporting = Task.Run(ReportAsync);

@@ -15,7 +15,7 @@ internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
     private static readonly WireType Events = RoomWire.Types.Single(t => t.Type == typeof(StoredEvent));
     private static readonly WireType Snapshots = RoomWire.Types.Single(t => t.Type == typeof(RoomSnapshot));
 
-    private readonly RoomMemory _memory = new();
+    private readonly RoomMemory _memory = new(new ChatRoom());
     private readonly Dictionary<long, int> _answered = []; // Members after those events whose commands the snapshot knows.
     private (long Seq, RoomSnapshot Content)? _begin;
     private long _lastUnixMs;
@@ -54,7 +54,7 @@ internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
         var answer = row.Result.Length > 0 ? Former.RoomReply.Parser.ParseFrom(row.Result) : null;
         var stored = RoomWire.ReadEvent(row.Kind, row.Payload) with { AtUnixMs = row.AtUnixMs, Command = new CommandId(new ClientId(row.Client), row.ClientSeq), Members = answer?.Members };
         (_members, _lastUnixMs) = (answer?.Members, Math.Max(_lastUnixMs, row.AtUnixMs));
-        if (stored.Event is RoomEvent.Said) _messages++;
+        if (stored.Event is SaidEvent) _messages++;
         stored = stored with { Messages = _messages };
         if (_begin is { } begin && row.Seq > begin.Seq) Restore();
         if (_begin is null)

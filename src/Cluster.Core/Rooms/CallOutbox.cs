@@ -29,7 +29,7 @@ internal sealed class CallOutbox(Action<IRoomMessage> send) : IThreadPoolWorkIte
         foreach (var calls in _leaving.Values)
         {
             if (calls.Count == 1 || calls.Exists(call => call is not RoomCall)) calls.ForEach(send);
-            else foreach (var some in calls.Cast<RoomCall>().Chunk(RoomCallBundle.CallsMax)) send(new RoomCallBundle(some));
+            else SendBundled([.. calls.Cast<RoomCall>()]);
         }
         _leaving.Clear();
         lock (_lock)
@@ -38,5 +38,10 @@ internal sealed class CallOutbox(Action<IRoomMessage> send) : IThreadPoolWorkIte
             if (!_isQueued) return;
         }
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+    }
+
+    private void SendBundled(List<RoomCall> calls)
+    {
+        foreach (var some in FrameBudget.Split(calls, FrameBudget.SizeOf, RoomCallBundle.CallsMax)) send(new RoomCallBundle(some));
     }
 }

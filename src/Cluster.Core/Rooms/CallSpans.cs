@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Common;
 using Akka.Actor;
 
@@ -13,7 +12,7 @@ internal sealed class CallSpans
 
     public static async Task<RoomReply> AroundAsync(RoomCall call, Func<RoomCall, Task<RoomReply>> send, Meters? meters)
     {
-        var (method, began, error) = (call.Command.GetType().Name, Stopwatch.GetTimestamp(), (string?)null);
+        var (method, began, error) = (RoomCodecs.All.Of(call.Command).Name, Stopwatch.GetTimestamp(), (string?)null);
         using var span = Spans.OfCall(method, ActivityKind.Client);
         try
         {
@@ -34,7 +33,7 @@ internal sealed class CallSpans
     public void Begin(IActorRef asker, RoomCall call)
     {
         var before = Activity.Current; // An actor goes on with other calls.
-        if (!_open.ContainsKey((asker, call.Number)) && Spans.OfCall(call.Command.GetType().Name, ActivityKind.Server, call.Trace) is { } span) _open[(asker, call.Number)] = span;
+        if (!_open.ContainsKey((asker, call.Number)) && Spans.OfCall(RoomCodecs.All.Of(call.Command).Name, ActivityKind.Server, call.Trace) is { } span) _open[(asker, call.Number)] = span;
         Activity.Current = before;
     }
 

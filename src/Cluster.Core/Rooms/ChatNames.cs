@@ -88,7 +88,7 @@ internal static class ChatNames
         return new StringInfo(name).LengthInTextElements is > CharactersMax and var length ? $"{what} name '{name}' has {length} characters; give 1 to {CharactersMax}." : null;
     }
 
-    private static bool HasHalfPair(string text)
+    public static bool HasHalfPair(string text)
     {
         for (var i = 0; i < text.Length; i++)
         {

@@ -79,7 +79,7 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
         UPDATE {_journal} SET deleted = TRUE, manifest = '{RoomWire.Deleted}', message = @message
         WHERE persistence_id = @id AND sequence_number = @upTo AND {IsSaved}
         """,
-        ("id", id), ("upTo", seq), ("message", RoomWire.Stored(newest with { Event = new RoomEvent.Deleted("", 0), Command = default, Mark = 0 }).Bytes));
+        ("id", id), ("upTo", seq), ("message", RoomWire.Stored(newest with { Event = new DeletedEvent("", 0), Command = default, Mark = 0 }).Bytes));
 
     /// <summary>Checked in the statement itself, since a fail-over of the database may have lost the snapshot.</summary>
     private string IsSaved => $"EXISTS (SELECT 1 FROM {_snapshots} s WHERE s.persistence_id = @id AND s.sequence_number >= @upTo)";

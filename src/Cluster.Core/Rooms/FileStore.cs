@@ -1,5 +1,4 @@
 using System.Data.Common;
-using ActorCluster.Commands;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 

@@ -1,5 +1,3 @@
-using ActorCluster.Commands;
-
 namespace ActorCluster.Rooms;
 
 /// <summary>Contents of the files in rooms, a piece at a time. Thread-safe; no call blocks.</summary>

@@ -1,5 +1,3 @@
-using ActorCluster.Conferences;
-
 namespace ActorCluster.Rooms;
 
 /// <summary>What decides in a room and holds what decisions need: no actor, no clock, no store.</summary>
@@ -32,6 +30,6 @@ internal interface IRoomRules
     /// <summary>Takes a snapshot's content in, into an empty room.</summary>
     void Restore(RoomSnapshot snapshot);
 
-    /// <summary>What a user may know of a conference, null for nothing; the empty name may know all.</summary>
-    ConferenceState? StateFor(string user) => null;
+    /// <summary>What a user may know of the room's state, null for nothing; the empty name may know all.</summary>
+    IRoomState? StateFor(string user) => null;
 }

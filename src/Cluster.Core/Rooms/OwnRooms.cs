@@ -49,7 +49,7 @@ internal sealed class OwnRooms
         var newest = Event(6);
         // Counted by what each row says of those before it; the first that is kept stands for one that is not.
         var read = row.IsDBNull(8) ? newest : Event(9);
-        var before = read.Messages - (row.IsDBNull(8) || row.GetInt64(8) == room.Read || read.Event is not RoomEvent.Said ? 0 : 1);
+        var before = read.Messages - (row.IsDBNull(8) || row.GetInt64(8) == room.Read || read.Event is not SaidEvent ? 0 : 1);
         return room with { Head = row.GetInt64(5), At = DateTimeOffset.FromUnixTimeMilliseconds(newest.AtUnixMs), Unread = room.Since > 0 ? Math.Max(0, newest.Messages - before ?? 0) : 0 };
 
         StoredEvent Event(int column) => RoomWire.ReadEvent(row.GetString(column), row.GetFieldValue<byte[]>(column + 1));

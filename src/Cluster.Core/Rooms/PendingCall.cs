@@ -1,5 +1,3 @@
-using ActorCluster.Commands;
-
 namespace ActorCluster.Rooms;
 
 /// <summary>A call that waits for its answer.</summary>

@@ -1,6 +1,4 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
-using ActorCluster.Conferences;
 
 namespace ActorCluster.Rooms;
 
@@ -41,15 +39,8 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
 
     /// <summary>An item as the user sees it: without the new text of a message that the user may not read.</summary>
     public RoomItem Shown(RoomItem item) =>
-        item.Event is RoomEvent.Edited edited && edited.Of < From ? item with { Event = edited with { Text = null }, Encoded = null } : item;
+        item.Event is EditedEvent edited && edited.Of < From ? item with { Event = edited with { Text = null }, Encoded = null } : item;
 
     /// <summary>Whether an item ends this membership. It is the last one that the user gets.</summary>
-    public bool EndsWith(RoomItem item, string user) => item.Seq > Since && item.Event switch
-    {
-        RoomEvent.Left left => left.User == user,
-        ConferenceEvent.Did { Act: ConferenceAct.End } => true,
-        ConferenceEvent.Did { Act: ConferenceAct.Remove } removed => removed.Whom == user,
-        RoomEvent.Managed { Act: RoomAct.Remove or RoomAct.Ban } removed => removed.Whom == user,
-        _ => false,
-    };
+    public bool EndsWith(RoomItem item, string user) => item.Seq > Since && item.Event.EndsMembershipOf(user);
 }

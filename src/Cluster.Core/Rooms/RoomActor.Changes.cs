@@ -1,11 +1,10 @@
-using ActorCluster.Commands;
 using Akka.Actor;
 using Akka.Event;
 
 namespace ActorCluster.Rooms;
 
 /// <summary>Changes of messages, and messages with files, one after the other: each is decided by what the store says once those before it are written.</summary>
-internal partial class RoomActor
+internal abstract partial class RoomActor
 {
     private const int ChangesMax = 1_000;
 
@@ -28,8 +27,8 @@ internal partial class RoomActor
     {
         if (_isFinding || LastSequenceNr < _changedAt || !_changes.TryPeek(out var next)) return;
         _isFinding = true;
-        if (next.Call.Command is RoomCommand.Say say) _journal.Files.WaitingAsync(_room, say.User, say.Files).PipeTo(Self, Self, files => new Found(null, null) { Files = files }, cause => new Found(null, cause));
-        else _journal.FindAsync(_room, ((RoomCommand.Change)next.Call.Command).Of).PipeTo(Self, Self, row => new Found(row, null), cause => new Found(null, cause));
+        if (next.Call.Command is SayCommand say) _journal.Files.WaitingAsync(_room, say.User, say.Files).PipeTo(Self, Self, files => new Found(null, null) { Files = files }, cause => new Found(null, cause));
+        else _journal.FindAsync(_room, ((ChangeCommand)next.Call.Command).Of).PipeTo(Self, Self, row => new Found(row, null), cause => new Found(null, cause));
     }
 
     private void Change(Found found)
@@ -42,7 +41,7 @@ internal partial class RoomActor
         }
         else
         {
-            RoomCommand command = next.Call.Command is RoomCommand.Say say ? say with { Found = found.Files } : (RoomCommand.Change)next.Call.Command with { Original = found.Row?.Event as RoomEvent.Said };
+            RoomCommand command = next.Call.Command is SayCommand say ? say with { Found = found.Files } : (ChangeCommand)next.Call.Command with { Original = found.Row?.Event as SaidEvent };
             Take(next.Call with { Command = command }, next.Asker, found.Row);
             _changedAt = _memory.Head;
         }
@@ -52,15 +51,16 @@ internal partial class RoomActor
     /// <summary>The message's own row changes with it: old pages, and tomorrow's backups, are without what it was.</summary>
     private StoredEvent WithMessage(StoredEvent stored, StoredEvent message)
     {
-        var (changed, seq) = ((RoomEvent.Changed)stored.Event, _memory.Head);
-        var now = message with { Event = changed.Apply((RoomEvent.Said)message.Event, seq) };
-        if (changed is not RoomEvent.Reacted)
+        if (stored.Event is not ChangedEvent changed) return stored;
+        var seq = _memory.Head;
+        var now = message with { Event = changed.Apply((SaidEvent)message.Event, seq) };
+        if (changed is not ReactedEvent)
         {
             _memory.Unmark(message.Command);
             now = now with { Mark = 0 };
         }
         var rewrite = _journal.Rows.Rewrite(_room, changed.Of, now);
-        return changed is RoomEvent.Deleted && message.Event is RoomEvent.Said said
+        return changed is DeletedEvent && message.Event is SaidEvent said
             ? stored with { Beside = [rewrite, _journal.Files.Delete(_room, changed.Of)], Dropped = said.Files }
             : stored with { Beside = [rewrite] };
     }

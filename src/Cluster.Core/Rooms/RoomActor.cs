@@ -1,5 +1,3 @@
-using ActorCluster.Chat;
-using ActorCluster.Commands;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Akka.Actor;
@@ -11,7 +9,7 @@ namespace ActorCluster.Rooms;
 
 /// <summary>The owner of a room: writes what <see cref="RoomMemory"/> decides, and only then answers and tells others.</summary>
 /// <remarks>It decides on while it writes, so that a busy room's events share a commit. Each answer waits until all that it may rest on is written.</remarks>
-internal partial class RoomActor : UntypedPersistentActor
+internal abstract partial class RoomActor : UntypedPersistentActor
 {
     /// <summary>Events between two snapshots.</summary>
     public const int SnapshotEvery = 1_000;
@@ -19,10 +17,8 @@ internal partial class RoomActor : UntypedPersistentActor
     /// <summary>So many events make a snapshot worth its while when a room moves or rests.</summary>
     public const int SnapshotWorthwhile = 250;
 
-    private const int NewsCharactersMax = 32_000; // With one message more, far below a frame between nodes.
     private const int UnreadableMax = 10_000;
-    private const int OwedMax = 16_384;
-    private static readonly TimeSpan ListenerPatience = TimeSpan.FromSeconds(15);
+    private const int PendingMax = 16_384;
 
     private readonly string _room;
     private readonly string _called;
@@ -33,38 +29,27 @@ internal partial class RoomActor : UntypedPersistentActor
     private readonly Action<StoredEvent> _committed;
     private readonly Action<string> _notice;
     private readonly RoomMemory _memory;
-    private readonly Queue<PendingReply> _owed = new();
-    private readonly Dictionary<IActorRef, List<RoomAnswer>> _answers = [];
-    private readonly Dictionary<IActorRef, long> _listeners = [];
+    private readonly Queue<PendingReply> _pending = new();
+    private readonly RoomOutbox _outbox;
     private List<PendingReply> _unsure = [];
     private List<PendingReply> _comparing = [];
-    private List<RoomItem> _news = [];
     private (long Seq, RoomSnapshot Content)? _snapshot;
     private CallSpans? _spans;
     private long _snapshotSeq;
     private int _members;
-    private bool _isSending;
     private RoomFailure? _leaving;
     private bool _isSettling;
-
-    public RoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time)
-        : this(room, journal, retention, time, static _ => { })
-    {
-    }
 
     /// <param name="room">Its key.</param>
     /// <param name="journal">Of all rooms.</param>
     /// <param name="retention">How long its history is kept.</param>
     /// <param name="time">For people and for time-outs.</param>
     /// <param name="notice">Told whose own list of rooms has changed by what somebody else did.</param>
-    public RoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time, Action<string> notice)
-        : this(room, journal, retention, time, notice, new ChatRoom(room))
-    {
-    }
-
+    /// <param name="rules">Those of its kind, empty.</param>
     protected RoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time, Action<string> notice, IRoomRules rules)
     {
         _notice = notice;
+        _outbox = new RoomOutbox(room, Context, time);
         _memory = new RoomMemory(rules);
         _called = RoomKey.Describe(room, asBeginning: true);
         (_room, _journal, _retention, _time, _committed, _since) = (room, journal, retention, time, Committed, journal.Losses);
@@ -94,7 +79,7 @@ internal partial class RoomActor : UntypedPersistentActor
                     _snapshotSeq = offer.Metadata.SequenceNr;
                     break;
                 case RecoveryCompleted when _leaving is null && _memory.Head != LastSequenceNr:
-                    BeginAnew(); // The retention has moved its events into a snapshot since that was looked for.
+                    Restart(); // The retention has moved its events into a snapshot since that was looked for.
                     break;
                 case RecoveryCompleted:
                     _members = _memory.Members;
@@ -126,10 +111,10 @@ internal partial class RoomActor : UntypedPersistentActor
 
     protected override void OnCommand(object message)
     {
-        if (message is IRoomMessage && _leaving is null && IsOutdated) BeginAnew();
+        if (message is IRoomMessage && _leaving is null && IsOutdated) Restart();
         switch (message)
         {
-            case RoomCall { Command: RoomCommand.Change or RoomCommand.Say { Files.Count: > 0 } } change when _leaving is null:
+            case RoomCall { Command: ChangeCommand or SayCommand { Files.Count: > 0 } } change when _leaving is null:
                 Enqueue(change);
                 break;
             case RoomCall call:
@@ -142,24 +127,24 @@ internal partial class RoomActor : UntypedPersistentActor
                 Change(found);
                 break;
             case RoomTyping typing when _leaving is null && _memory.Standing(typing.User).JoinedSeq > 0:
-                foreach (var listener in _listeners.Keys) listener.Tell(typing);
+                _outbox.Broadcast(typing);
                 break;
             case RoomQuestion question:
                 if (Hindrance is { } why) Answer(Sender, new RoomAnswer(question.Number, null, null, why));
-                else AnswerOnceSure(new PendingReply(_memory.Head, Sender, new RoomAnswer(question.Number, null, _memory.Standing(question.User, question.WithConference))));
+                else AnswerOnceSure(new PendingReply(_memory.Head, Sender, new RoomAnswer(question.Number, null, _memory.Standing(question.User, question.WithState))));
                 break;
             case RoomListen { Stop: true }:
-                _listeners.Remove(Context.Unwatch(Sender));
+                _outbox.Unsubscribe(Sender);
                 break;
             case Terminated gone: // Each push to a node that is no more would try to connect to it.
-                _listeners.Remove(gone.ActorRef);
+                _outbox.Unsubscribe(gone.ActorRef);
                 break;
             case RoomListen when _leaving is null:
-                _listeners[Context.Watch(Sender)] = _time.GetTimestamp();
+                _outbox.Subscribe(Sender);
                 Sender.Tell(new RoomListening(_room, LastSequenceNr, _members));
                 break;
-            case Send:
-                SendAll();
+            case RoomOutbox.FlushDue:
+                _outbox.Flush();
                 break;
             case Highest highest:
                 Compare(highest);
@@ -187,7 +172,7 @@ internal partial class RoomActor : UntypedPersistentActor
         }
 
         // Messages are kept as bytes, so it was a name or a title. Those who shared its commit are only asked to come again.
-        foreach (var owed in _owed.Where(o => o.WritesText)) Answer(owed.Asker, new RoomAnswer(owed.Answer.Number, null, null, FailureOf(cause)));
+        foreach (var pending in _pending.Where(o => o.WritesText)) Answer(pending.Asker, new RoomAnswer(pending.Answer.Number, null, null, FailureOf(cause)));
         Leave(Moved);
     }
 
@@ -207,7 +192,7 @@ internal partial class RoomActor : UntypedPersistentActor
     /// <summary>Lets the room do something of its own accord.</summary>
     protected void Act(RoomCommand command)
     {
-        if (_leaving is null && IsOutdated) BeginAnew();
+        if (_leaving is null && IsOutdated) Restart();
         if (_leaving is not null) return;
         var now = _time.GetUtcNow().ToUnixTimeMilliseconds();
         if (_memory.Act(command, now) is { } stored) Write(stored, now);
@@ -217,7 +202,7 @@ internal partial class RoomActor : UntypedPersistentActor
     private RoomFailure? Hindrance =>
         _leaving is not null ? _leaving
         : _journal.IsAway() ? new RoomFailure(HostFailure.StoreUnavailable, "The store does not answer.")
-        : _owed.Count + _unsure.Count + _comparing.Count >= OwedMax ? new RoomFailure(HostFailure.Busy, $"{_called} has {OwedMax} unanswered calls. Repeat it later.")
+        : _pending.Count + _unsure.Count + _comparing.Count >= PendingMax ? new RoomFailure(HostFailure.Busy, $"{_called} has {PendingMax} unanswered calls. Repeat it later.")
         : null;
 
     private RoomFailure Moved => new(HostFailure.Unavailable, $"{_called} is moving.");
@@ -228,7 +213,7 @@ internal partial class RoomActor : UntypedPersistentActor
     private void Take(RoomCall call, IActorRef asker, StoredEvent? message = null)
     {
         if (call.Trace.Length > 0) (_spans ??= new()).Begin(asker, call);
-        if (_leaving is null && IsOutdated) BeginAnew();
+        if (_leaving is null && IsOutdated) Restart();
         if (Hindrance is { } refusal)
         {
             Answer(asker, new RoomAnswer(call.Number, null, null, refusal));
@@ -236,14 +221,14 @@ internal partial class RoomActor : UntypedPersistentActor
         }
         var now = _time.GetUtcNow().ToUnixTimeMilliseconds();
         var turn = _memory.Take(call.Command, call.Id, call.After, now);
-        var owed = new PendingReply(_memory.Head, asker, new RoomAnswer(call.Number, turn.Reply, null, turn.Failure));
+        var pending = new PendingReply(_memory.Head, asker, new RoomAnswer(call.Number, turn.Reply, null, turn.Failure));
         if (turn.Stored is { } stored)
         {
-            _owed.Enqueue(owed with { WritesText = stored.Changes.Count > 0 || stored.Event is RoomEvent.Managed });
+            _pending.Enqueue(pending with { WritesText = stored.Changes.Count > 0 || stored.Event is ManagedEvent });
             Write(stored, now, message);
         }
-        else if (turn.IsSure) Owe(owed);
-        else AnswerOnceSure(owed);
+        else if (turn.IsSure) AnswerOnceWritten(pending);
+        else AnswerOnceSure(pending);
     }
 
     private void Write(StoredEvent stored, long nowUnixMs, StoredEvent? message = null)
@@ -251,7 +236,7 @@ internal partial class RoomActor : UntypedPersistentActor
         // Taken now, saved once its newest event is written: a snapshot holds nothing that the journal lacks.
         if (_snapshot is null && _memory.Head - _snapshotSeq >= SnapshotEvery) _snapshot = (_memory.Head, _memory.Save(nowUnixMs));
         if (message is not null) stored = WithMessage(stored, message);
-        else if (stored.Event is RoomEvent.Said { Files: { Count: > 0 } files }) stored = stored with { Beside = [_journal.Files.Say(_room, _memory.Head, files)] };
+        else if (stored.Event is SaidEvent { Files: { Count: > 0 } files }) stored = stored with { Beside = [_journal.Files.Say(_room, _memory.Head, files)] };
         else if (_journal.Rows.With(_room, stored) is { Count: > 0 } beside) stored = stored with { Beside = beside };
         PersistAsync(stored, _committed);
     }
@@ -265,16 +250,12 @@ internal partial class RoomActor : UntypedPersistentActor
     private void Committed(StoredEvent stored)
     {
         _members = stored.Members!.Value;
-        while (_owed.TryPeek(out var owed) && owed.Seq <= LastSequenceNr)
+        while (_pending.TryPeek(out var pending) && pending.Seq <= LastSequenceNr)
         {
-            _owed.Dequeue();
-            Answer(owed.Asker, owed.Answer);
+            _pending.Dequeue();
+            Answer(pending.Asker, pending.Answer);
         }
-        if (_listeners.Count > 0 || _news.Count > 0) // News have no gap, whoever comes and goes meanwhile.
-        {
-            _news.Add(stored.ToItem(LastSequenceNr));
-            SendSoon();
-        }
+        _outbox.Publish(stored, LastSequenceNr);
         foreach (var change in stored.Changes)
             if (change.User.Length > 0 && change.User != stored.Event.User) _notice(change.User);
         if (stored.Dropped.Count > 0) _journal.Files.Drop(stored.Dropped);
@@ -288,16 +269,16 @@ internal partial class RoomActor : UntypedPersistentActor
     }
 
     /// <summary>Answers once all that was decided before is written.</summary>
-    private void Owe(PendingReply owed)
+    private void AnswerOnceWritten(PendingReply pending)
     {
-        if (owed.Seq <= LastSequenceNr) Answer(owed.Asker, owed.Answer);
-        else _owed.Enqueue(owed);
+        if (pending.Seq <= LastSequenceNr) Answer(pending.Asker, pending.Answer);
+        else _pending.Enqueue(pending);
     }
 
     /// <summary>Another node may have taken the room over without this one's knowing: memory is believed only once the journal's newest event, read after the question, is known here.</summary>
-    private void AnswerOnceSure(PendingReply owed)
+    private void AnswerOnceSure(PendingReply pending)
     {
-        _unsure.Add(owed);
+        _unsure.Add(pending);
         if (_comparing.Count == 0) AskHighest();
     }
 
@@ -314,7 +295,7 @@ internal partial class RoomActor : UntypedPersistentActor
         if (read.Cause is not null)
         {
             var away = FailureOf(read.Cause);
-            foreach (var owed in _comparing) Answer(owed.Asker, owed.Answer with { Reply = null, Standing = null, Failure = away });
+            foreach (var pending in _comparing) Answer(pending.Asker, pending.Answer with { Reply = null, Standing = null, Failure = away });
         }
         else if (read.Seq < read.Snapshot)
         {
@@ -326,19 +307,19 @@ internal partial class RoomActor : UntypedPersistentActor
         }
         else if (read.Seq < read.Committed || read.Seq > _memory.Head)
         {
-            BeginAnew();
+            Restart();
             return;
         }
         else
         {
             // An event that is being written here may as well be another owner's: then the write fails, and nobody is answered.
-            foreach (var owed in _comparing) Owe(owed with { Seq = Math.Max(owed.Seq, read.Seq) });
+            foreach (var pending in _comparing) AnswerOnceWritten(pending with { Seq = Math.Max(pending.Seq, read.Seq) });
         }
         _comparing.Clear();
         if (_unsure.Count > 0) AskHighest();
     }
 
-    private void BeginAnew()
+    private void Restart()
     {
         Leave(Moved);
         Self.Tell(StopRoom.Instance); // Behind what waits, which is told to come again.
@@ -349,19 +330,19 @@ internal partial class RoomActor : UntypedPersistentActor
     {
         _leaving = why;
         Context.Parent.Tell(new Passivate(StopRoom.Instance));
-        foreach (var owed in _owed.Concat(_comparing).Concat(_unsure)) Answer(owed.Asker, new RoomAnswer(owed.Answer.Number, null, null, why));
+        foreach (var pending in _pending.Concat(_comparing).Concat(_unsure)) Answer(pending.Asker, new RoomAnswer(pending.Answer.Number, null, null, why));
         RefuseChanges(why);
-        _owed.Clear();
+        _pending.Clear();
         _comparing.Clear();
         _unsure.Clear();
-        SendAll();
+        _outbox.Flush();
     }
 
     private void Stop()
     {
-        foreach (var owed in _comparing.Concat(_unsure)) Answer(owed.Asker, new RoomAnswer(owed.Answer.Number, null, null, _leaving));
+        foreach (var pending in _comparing.Concat(_unsure)) Answer(pending.Asker, new RoomAnswer(pending.Answer.Number, null, null, _leaving));
         RefuseChanges(_leaving!);
-        SendAll();
+        _outbox.Flush();
         // The next owner is to have little to read.
         if (_isSettling && _memory.Head - _snapshotSeq >= SnapshotWorthwhile) SaveLast();
         Context.Stop(Self);
@@ -378,42 +359,8 @@ internal partial class RoomActor : UntypedPersistentActor
 
     private void Answer(IActorRef asker, RoomAnswer answer)
     {
-        if (!_answers.TryGetValue(asker, out var answers)) _answers[asker] = answers = [];
-        answers.Add(answer);
+        _outbox.Answer(asker, answer);
         _spans?.End(asker, answer);
-        SendSoon();
-    }
-
-    /// <summary>Behind what is in the mailbox already: the other events of the same commit.</summary>
-    private void SendSoon()
-    {
-        if (_isSending) return;
-        _isSending = true;
-        Self.Tell(Send.Instance);
-    }
-
-    private void SendAll()
-    {
-        _isSending = false;
-        foreach (var (asker, answers) in _answers) asker.Tell(new RoomAnswers(answers));
-        _answers.Clear();
-        if (_news.Count == 0) return;
-        foreach (var (silent, _) in _listeners.Where(l => _time.GetElapsedTime(l.Value) > ListenerPatience).ToList()) _listeners.Remove(Context.Unwatch(silent));
-        foreach (var news in Frames(_news))
-            foreach (var listener in _listeners.Keys) listener.Tell(news);
-        _news = [];
-    }
-
-    private IEnumerable<RoomNews> Frames(List<RoomItem> items)
-    {
-        var (first, characters) = (0, 0);
-        for (var i = 0; i < items.Count; i++)
-        {
-            characters += 32 + items[i].Event.User.Length + (items[i].Event is RoomEvent.Said said ? said.Text.Length : 0);
-            if (characters < NewsCharactersMax && i < items.Count - 1) continue;
-            yield return new RoomNews(_room, first == 0 && i == items.Count - 1 ? items : items.GetRange(first, i + 1 - first));
-            (first, characters) = (i + 1, 0);
-        }
     }
 
     private static InvalidDataException Unknown(object message) => new($"{(message as UnknownWire)?.Manifest ?? message.GetType().Name} is of a newer release; update this node.");
@@ -426,9 +373,4 @@ internal partial class RoomActor : UntypedPersistentActor
 
     /// <summary>Events up to this one may go.</summary>
     private sealed record Retired(long Seq) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
-
-    private sealed class Send : INoSerializationVerificationNeeded, IDeadLetterSuppression
-    {
-        public static readonly Send Instance = new();
-    }
 }

@@ -50,20 +50,6 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
     /// <summary>To whom it was done; empty where it concerns the room.</summary>
     public string Whom { get; init; } = "";
 
-    internal static RoomEntry From(RoomItem item)
-    {
-        var entry = new RoomEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), RoomEntryKind.Did, item.Event.User, "");
-        return item.Event switch
-        {
-            RoomEvent.Created => entry with { Kind = RoomEntryKind.Created },
-            RoomEvent.Joined => entry with { Kind = RoomEntryKind.Joined },
-            RoomEvent.Left => entry with { Kind = RoomEntryKind.Left },
-            RoomEvent.Said said => entry with { Kind = RoomEntryKind.Said, Text = said.Text, Of = said.Reply, IsOff = said.IsDeleted },
-            RoomEvent.Edited edited => entry with { Kind = RoomEntryKind.Edited, Of = edited.Of, Text = edited.Text ?? "" },
-            RoomEvent.Deleted deleted => entry with { Kind = RoomEntryKind.Deleted, Of = deleted.Of },
-            RoomEvent.Reacted reacted => entry with { Kind = RoomEntryKind.Reacted, Of = reacted.Of, Text = reacted.Emoji, IsOff = reacted.IsOff },
-            RoomEvent.Managed managed => entry with { Act = managed.Act, Whom = managed.Whom, Text = managed.Text },
-            _ => entry,
-        };
-    }
+    internal static RoomEntry From(RoomItem item) => item.Event.Describe(
+        new RoomEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), RoomEntryKind.Did, item.Event.User, ""));
 }

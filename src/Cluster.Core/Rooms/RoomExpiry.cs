@@ -1,5 +1,3 @@
-using ActorCluster.Chat;
-using ActorCluster.Conferences;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Google.Protobuf;
@@ -24,22 +22,23 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
     private readonly SnapshotRows _snapshots = new(journal.Address);
 
     /// <summary>One pass over all rooms.</summary>
-    /// <param name="isHosted">Whether this node's retention is meant for a room.</param>
+    /// <param name="rulesOf">Makes the empty rules of a room; null if this node does not host its kind.</param>
     /// <param name="stop">Ends it.</param>
     /// <exception cref="System.Data.Common.DbException">The store does not answer.</exception>
-    public async Task<ExpiryPass> PassAsync(Func<string, bool> isHosted, CancellationToken stop)
+    public async Task<ExpiryPass> PassAsync(Func<string, IRoomRules?> rulesOf, CancellationToken stop)
     {
         var oldest = Math.Min(time.GetUtcNow().UtcTicks, await _rows.NowAsync().ConfigureAwait(false)) - age.Ticks;
         var pass = new ExpiryPass();
         var limits = new ParallelOptions { MaxDegreeOfParallelism = RoomsAtOnce, CancellationToken = stop };
         for (var after = ""; await _rows.FirstOfEachAsync(after).ConfigureAwait(false) is { Count: > 0 } rooms; after = rooms[^1].Id)
         {
-            var due = rooms.Where(room => room.Created < oldest && JournalSchema.IsOfARoom(room.Id) && isHosted(RoomJournal.RoomOf(room.Id)));
+            var due = rooms.Where(room => room.Created < oldest && JournalSchema.IsOfARoom(room.Id));
             await Parallel.ForEachAsync(due, limits, async (room, cancel) =>
             {
+                if (rulesOf(RoomJournal.RoomOf(room.Id)) is not { } rules) return;
                 try
                 {
-                    await ExpireAsync(room.Id, room.Seq, oldest, pass, cancel).ConfigureAwait(false);
+                    await ExpireAsync(room.Id, rules, room.Seq, oldest, pass, cancel).ConfigureAwait(false);
                 }
                 catch (Exception cause) when (cause is InvalidDataException or InvalidProtocolBufferException || StoreErrors.DamageIn(cause) is not null)
                 {
@@ -51,10 +50,10 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
         return pass;
     }
 
-    private async Task ExpireAsync(string id, long first, long oldest, ExpiryPass pass, CancellationToken cancel)
+    private async Task ExpireAsync(string id, IRoomRules rules, long first, long oldest, ExpiryPass pass, CancellationToken cancel)
     {
         var room = await _rows.RangeAsync(id, oldest).ConfigureAwait(false);
-        if (room.SnapshotSeq < room.LastExpired) await SaveAsync(id, room.LastExpired, cancel).ConfigureAwait(false);
+        if (room.SnapshotSeq < room.LastExpired) await SaveAsync(id, rules, room.LastExpired, cancel).ConfigureAwait(false);
         if (room.SnapshotSeq < room.LastExpired || Math.Abs(time.GetUtcNow().UtcTicks - room.SnapshotAt) < settlesWithin.Ticks)
         {
             pass.Postpone();
@@ -74,10 +73,9 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
     }
 
     /// <summary>Replays the room as its actor would.</summary>
-    private async Task SaveAsync(string id, long upTo, CancellationToken cancel)
+    private async Task SaveAsync(string id, IRoomRules rules, long upTo, CancellationToken cancel)
     {
-        var key = RoomJournal.RoomOf(id);
-        var memory = new RoomMemory(ConferenceKey.Is(key) ? new Conference() : new ChatRoom(key));
+        var memory = new RoomMemory(rules);
         if (await _rows.SnapshotAsync(id).ConfigureAwait(false) is var (seq, snapshot)) memory.Restore(snapshot, seq);
         while (memory.Head < upTo)
         {

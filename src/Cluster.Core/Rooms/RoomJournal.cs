@@ -99,10 +99,10 @@ internal sealed class RoomJournal : IDisposable
     {
         var items = (await RowsAsync(_read, ("id", IdOf(room)), ("after", after), ("limit", limit)).ConfigureAwait(false)).ConvertAll(row => row.Stored.ToItem(row.Seq));
         // The new text of a message stands in the message alone.
-        var edited = items.Select(i => i.Event).OfType<RoomEvent.Edited>().Select(e => e.Of).Distinct().ToList();
+        var edited = items.Select(i => i.Event).OfType<EditedEvent>().Select(e => e.Of).Distinct().ToList();
         if (edited.Count == 0) return items;
-        var texts = (await SomeAsync(room, edited).ConfigureAwait(false)).Select(row => row.Stored.Event).OfType<RoomEvent.Said>().Where(m => !m.IsDeleted).ToDictionary(m => m.EditedBy, m => m.Text);
-        return items.ConvertAll(item => item.Event is RoomEvent.Edited edit && texts.TryGetValue(item.Seq, out var text) ? item with { Event = edit with { Text = text } } : item);
+        var texts = (await SomeAsync(room, edited).ConfigureAwait(false)).Select(row => row.Stored.Event).OfType<SaidEvent>().Where(m => !m.IsDeleted).ToDictionary(m => m.EditedBy, m => m.Text);
+        return items.ConvertAll(item => item.Event is EditedEvent edit && texts.TryGetValue(item.Seq, out var text) ? item with { Event = edit with { Text = text } } : item);
     }
 
     /// <summary>One event; null where it is not kept.</summary>

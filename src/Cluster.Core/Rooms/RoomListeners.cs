@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using ActorCluster.Commands;
 using Akka.Actor;
 
 namespace ActorCluster.Rooms;

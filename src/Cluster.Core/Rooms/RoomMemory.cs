@@ -1,6 +1,4 @@
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 
 namespace ActorCluster.Rooms;
 
@@ -13,10 +11,10 @@ internal readonly record struct RoomTurn(StoredEvent? Stored, RoomReply? Reply, 
 
 /// <summary>What a room's owner holds in memory: the room, the commands that it has executed, and how far both are. Knows no actor, clock or store.</summary>
 /// <remarks>Not thread-safe. It runs ahead of the journal: whoever uses it answers nobody before <see cref="Head"/> as of that turn is written.</remarks>
-/// <param name="rules">Of the room, empty; null: a chat room.</param>
-internal sealed class RoomMemory(IRoomRules? rules = null)
+/// <param name="rules">Of the room, empty.</param>
+internal sealed class RoomMemory(IRoomRules rules)
 {
-    private readonly IRoomRules _room = rules ?? new ChatRoom();
+    private readonly IRoomRules _room = rules;
     private readonly CommandWindow _window = new();
     private long _messages;
     private long _headAt;
@@ -31,7 +29,7 @@ internal sealed class RoomMemory(IRoomRules? rules = null)
     public RoomTurn Take(RoomCommand command, CommandId id, long after, long nowUnixMs)
     {
         var turn = Decide(command, id, after, nowUnixMs);
-        return command is RoomCommand.Join && turn.Reply is { Refusal: RoomRefusal.None } joined && _room.ReadsFrom(command.User) is > 1 and var first
+        return command is JoinCommand && turn.Reply is { Refusal: RoomRefusal.None } joined && _room.ReadsFrom(command.User) is > 1 and var first
             ? turn with { Reply = joined with { ReadsFrom = first } }
             : turn;
     }
@@ -41,17 +39,17 @@ internal sealed class RoomMemory(IRoomRules? rules = null)
         var isOvertaken = false;
         switch (_window.Find(id, out var executed))
         {
-            case CommandKnowledge.Repeat when after != IChatHost.Unordered && executed.Mark != 0 && executed.Mark != command.Mark:
+            case CommandKnowledge.Repeat when after != IRoomHost.Unordered && executed.Mark != 0 && executed.Mark != command.Mark:
                 return new RoomTurn(null, null, new RoomFailure(HostFailure.IdUsed, $"Command {id.Sequence} was another one. This client shares its token with a second one; connect anew without it."), IsSure: true);
             case CommandKnowledge.Repeat:
                 // Whether he is still a member must be sure: it opens the room's stream to him.
-                return command is RoomCommand.Join or RoomCommand.Create
+                return command is JoinCommand or CreateCommand
                     ? new RoomTurn(null, new RoomReply(RoomRefusal.None, executed.Seq, executed.Members) { Since = _room.JoinedSeq(command.User) })
                     : new RoomTurn(null, new RoomReply(RoomRefusal.None, executed.Seq, executed.Members), IsSure: true);
             case CommandKnowledge.TooOld:
                 return TooOld(id);
             case CommandKnowledge.Overtaken:
-                isOvertaken = after != IChatHost.Unordered;
+                isOvertaken = after != IRoomHost.Unordered;
                 break;
         }
         if (after > 0 && !_window.HasHandled(id.Client, after))
@@ -78,8 +76,8 @@ internal sealed class RoomMemory(IRoomRules? rules = null)
     public StoredEvent? Act(RoomCommand command, long nowUnixMs) => _room.Decide(command, nowUnixMs).Event is { } happened ? Record(happened, default, 0, nowUnixMs) : null;
 
     /// <summary>What it says of a user.</summary>
-    public RoomStanding Standing(string user, bool withConference = false) =>
-        new(_room.JoinedSeq(user), Head, Members, withConference ? _room.StateFor(user) : null)
+    public RoomStanding Standing(string user, bool withState = false) =>
+        new(_room.JoinedSeq(user), Head, Members, withState ? _room.StateFor(user) : null)
         {
             ReadsFrom = _room.ReadsFrom(user),
             IsClosed = _room.IsClosed,
@@ -121,7 +119,7 @@ internal sealed class RoomMemory(IRoomRules? rules = null)
         var changes = _room.Apply(happened, seq);
         Head = seq;
         _headAt = atUnixMs;
-        if (happened is RoomEvent.Said) _messages++;
+        if (happened is SaidEvent) _messages++;
         if (id != default) _window.NoteExecuted(id, seq, Members, atUnixMs, mark);
         return changes;
     }

@@ -1,6 +1,4 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
-using ActorCluster.Conferences;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Akka.Actor;
@@ -19,7 +17,7 @@ internal interface IRoomMessage : IWire, IDeadLetterSuppression
 /// <param name="Number">Of the asker's own, for the answer.</param>
 /// <param name="Command">What is asked.</param>
 /// <param name="Id">Makes a repeat harmless.</param>
-/// <param name="After">As in <see cref="IChatHost.ExecuteAsync"/>.</param>
+/// <param name="After">As in <see cref="IRoomHost.ExecuteAsync"/>.</param>
 internal sealed record RoomCall(string Room, long Number, RoomCommand Command, CommandId Id, long After) : IRoomMessage
 {
     /// <summary>Id of the caller's span; empty where it is not traced.</summary>
@@ -29,14 +27,13 @@ internal sealed record RoomCall(string Room, long Number, RoomCommand Command, C
 /// <summary>Calls to one room, in their order. A node that does not know it drops it; each is repeated by itself then.</summary>
 internal sealed record RoomCallBundle(IReadOnlyList<RoomCall> Calls) : IRoomMessage
 {
-    /// <summary>Of the longest messages that is half a frame between nodes.</summary>
     public const int CallsMax = 64;
 
     public string Room => Calls[0].Room;
 }
 
-/// <summary>Asks whether a user is a member, and what he may know of a conference.</summary>
-internal sealed record RoomQuestion(string Room, long Number, string User, bool WithConference = false) : IRoomMessage;
+/// <summary>Asks whether a user is a member, and what they may know of the room's state.</summary>
+internal sealed record RoomQuestion(string Room, long Number, string User, bool WithState = false) : IRoomMessage;
 
 /// <summary>The sender wants to be told what commits from now on, or no more.</summary>
 internal sealed record RoomListen(string Room, bool Stop = false) : IRoomMessage
@@ -97,9 +94,9 @@ internal sealed record StoredEvent(RoomEvent Event, long AtUnixMs, CommandId Com
 /// <param name="CreatedBy">Who made it; null: nobody has.</param>
 /// <param name="Members">In the order of their joins.</param>
 /// <param name="Clients">Their commands whose repeat is known, the longest idle first.</param>
-/// <param name="Conference">Of a conference, in place of the members.</param>
+/// <param name="State">What its kind of room holds beside the members.</param>
 internal sealed record RoomSnapshot(
-    string? CreatedBy, IReadOnlyList<RoomMember> Members, IReadOnlyList<ClientCommands> Clients, ConferenceState? Conference = null) : IWire, IReplacesOlder
+    string? CreatedBy, IReadOnlyList<RoomMember> Members, IReadOnlyList<ClientCommands> Clients, IRoomState? State = null) : IWire, IReplacesOlder
 {
     /// <summary>Of a chat room.</summary>
     public RoomCharter Charter { get; init; } = RoomCharter.None;

@@ -1,5 +1,4 @@
 using System.Numerics;
-using ActorCluster.Commands;
 
 namespace ActorCluster.Rooms;
 

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using ActorCluster.Commands;
 
 namespace ActorCluster.Rooms;
 
@@ -12,13 +11,13 @@ internal sealed class RoomRelayDriver : IDisposable
 
     private readonly ConcurrentDictionary<string, RoomRelay> _rooms = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, byte> _faultsTold = new(StringComparer.Ordinal);
-    private readonly IChatHost _host;
+    private readonly IRoomHost _host;
     private readonly Action<string> _tellFault;
     private readonly Timer _clock;
 
     /// <param name="host">Has the rooms.</param>
     /// <param name="tellFault">Called once for each reason why items cannot be read, such as one that was written by a newer release.</param>
-    public RoomRelayDriver(IChatHost host, Action<string> tellFault)
+    public RoomRelayDriver(IRoomHost host, Action<string> tellFault)
     {
         (_host, _tellFault) = (host, tellFault);
         host.WentBack += OutdateAll;

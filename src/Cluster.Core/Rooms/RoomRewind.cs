@@ -1,5 +1,3 @@
-using ActorCluster.Commands;
-
 namespace ActorCluster.Rooms;
 
 /// <summary>

@@ -35,16 +35,16 @@ internal sealed class RoomRows
     /// <summary>For an event that is about to be written; most need none.</summary>
     public IReadOnlyList<StoreStatement> With(string room, StoredEvent stored)
     {
-        if (stored is { Changes.Count: 0, Event: not (RoomEvent.Created or RoomEvent.Managed) }) return [];
+        if (stored is { Changes.Count: 0, Event: not (CreatedEvent or ManagedEvent) }) return [];
         var id = RoomJournal.IdOf(room);
         var statements = stored.Changes.Select(change => Member(id, change)).ToList();
         switch (stored.Event)
         {
-            case RoomEvent.Created created:
+            case CreatedEvent created:
                 if (created.Title.Length > 0) statements.Add(new StoreStatement(_title, ("room", id), ("text", created.Title)));
                 if (created.Topic.Length > 0) statements.Add(new StoreStatement(_topic, ("room", id), ("text", created.Topic)));
                 break;
-            case RoomEvent.Managed { Act: RoomAct.Title or RoomAct.Topic } managed:
+            case ManagedEvent { Act: RoomAct.Title or RoomAct.Topic } managed:
                 statements.Add(new StoreStatement(managed.Act == RoomAct.Title ? _title : _topic, ("room", id), ("text", managed.Text)));
                 break;
         }

@@ -50,7 +50,7 @@ internal sealed class RoomSearch(StoreAddress store, StoreReader reader, Func<lo
                 row => RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).ToItem(row.GetInt64(0))).ConfigureAwait(false);
             foreach (var item in rows)
             {
-                if (item.Event is RoomEvent.Said { IsDeleted: false } said && said.Text.Contains(text, StringComparison.OrdinalIgnoreCase)) found.Add(item);
+                if (item.Event is SaidEvent { IsDeleted: false } said && said.Text.Contains(text, StringComparison.OrdinalIgnoreCase)) found.Add(item);
                 if (found.Count == limit) return (found, item.Seq > from ? item.Seq : 0);
             }
             before = low;

@@ -88,12 +88,12 @@ internal sealed class RoomStream
     /// <summary>Whoever reads the message from here gets it as it is now.</summary>
     private void Amend(RoomItem by)
     {
-        if (by.Event is not RoomEvent.Changed changed || At(changed.Of) is not { Event: RoomEvent.Said message } item) return;
+        if (by.Event is not ChangedEvent changed || At(changed.Of) is not { Event: SaidEvent message } item) return;
         var now = changed.Apply(message, by.Seq);
         if (now == message) return;
         Replace(item, now);
         // Its former text goes wherever it stood.
-        if (changed is not RoomEvent.Reacted && At(message.EditedBy) is { Event: RoomEvent.Edited edited } former && former.Seq < by.Seq) Replace(former, edited with { Text = null });
+        if (changed is not ReactedEvent && At(message.EditedBy) is { Event: EditedEvent edited } former && former.Seq < by.Seq) Replace(former, edited with { Text = null });
     }
 
     private RoomItem? At(long seq) => seq > Before && seq <= Last ? _window[(int)(seq - Before) - 1] : null;
@@ -102,8 +102,8 @@ internal sealed class RoomStream
 
     private static int MembersBy(RoomItem item) => item.Event switch
     {
-        RoomEvent.Created or RoomEvent.Joined => 1,
-        RoomEvent.Left => -1,
+        CreatedEvent or JoinedEvent => 1,
+        LeftEvent => -1,
         _ => 0,
     };
 

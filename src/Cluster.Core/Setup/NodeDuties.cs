@@ -1,4 +1,3 @@
-using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Controllers;

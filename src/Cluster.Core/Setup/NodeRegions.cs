@@ -99,7 +99,7 @@ internal sealed class NodeRegions
             if (Journal.IsAway()) continue;
             try
             {
-                var pass = await expiry.PassAsync(room => ConferenceKey.Is(room) ? HasConferences : HasChatRooms, stop).ConfigureAwait(false);
+                var pass = await expiry.PassAsync(room => ConferenceKey.Is(room) ? (HasConferences ? new Conference() : null) : HasChatRooms ? new ChatRoom(room) : null, stop).ConfigureAwait(false);
                 if (pass.Rooms > 0) log.Expired(pass.Events, pass.Rooms);
                 while (pass.Rooms > 0 && await Journal.Files.TidyAsync().ConfigureAwait(false) == FileStore.OverdueMax) stop.ThrowIfCancellationRequested();
                 if (!pass.IsUnfinished) pause = TimeSpan.FromHours(Math.Max(1, life.Roster.In.Count()));

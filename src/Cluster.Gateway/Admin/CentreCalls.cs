@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorCluster.Admin;
-using ActorCluster.Commands;
 using ActorCluster.Jobs;
+using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using Microsoft.AspNetCore.Http;
 

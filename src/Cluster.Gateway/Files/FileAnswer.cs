@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using ActorCluster.Commands;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;

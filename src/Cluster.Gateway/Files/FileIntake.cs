@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using ActorCluster.Commands;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;

@@ -10,23 +10,23 @@ internal static class RoomFrames
     /// <summary>The fields of an item beside who did it and when.</summary>
     public static void WriteItem(Utf8JsonWriter w, RoomEvent happened, int? membersAfter)
     {
-        if (happened is RoomEvent.Changed changed) w.WriteNumber("of", changed.Of);
+        if (happened is ChangedEvent changed) w.WriteNumber("of", changed.Of);
         switch (happened)
         {
-            case RoomEvent.Created { Topic.Length: > 0 } created:
+            case CreatedEvent { Topic.Length: > 0 } created:
                 w.WriteString("text", created.Topic);
                 break;
-            case RoomEvent.Said said:
+            case SaidEvent said:
                 WriteMessage(w, said);
                 break;
-            case RoomEvent.Edited { Text: { } text }:
+            case EditedEvent { Text: { } text }:
                 w.WriteString("text", text);
                 break;
-            case RoomEvent.Reacted reacted:
+            case ReactedEvent reacted:
                 w.WriteString("text", reacted.Emoji);
                 if (reacted.IsOff) w.WriteBoolean("off", true);
                 break;
-            case RoomEvent.Managed managed:
+            case ManagedEvent managed:
                 w.WriteString("act", ConferenceFields.NameOf(managed.Act.ToString()));
                 if (managed.Whom.Length > 0) w.WriteString("whom", managed.Whom);
                 if (managed.Act is RoomAct.Title or RoomAct.Topic) w.WriteString("text", managed.Text);
@@ -87,7 +87,7 @@ internal static class RoomFrames
         w.WriteEndArray();
     }
 
-    private static void WriteMessage(Utf8JsonWriter w, RoomEvent.Said said)
+    private static void WriteMessage(Utf8JsonWriter w, SaidEvent said)
     {
         w.WriteString("text", said.Text);
         if (said.Reply > 0) w.WriteNumber("reply", said.Reply);

@@ -3,8 +3,8 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Conferences;
+using ActorCluster.Membership;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 
@@ -148,21 +148,7 @@ internal static class ServerFrames
     private static byte[] Encode(RoomItem item) => Write(w =>
     {
         w.WriteNumber("seq", item.Seq);
-        w.WriteString("kind", item.Event switch
-        {
-            RoomEvent.Created => "created",
-            RoomEvent.Joined => "joined",
-            RoomEvent.Left => "left",
-            ConferenceEvent.Scheduled => "scheduled",
-            ConferenceEvent.Waits => "waits",
-            ConferenceEvent.Did => "did",
-            ConferenceEvent.Placed => "placed",
-            RoomEvent.Managed => "did",
-            RoomEvent.Edited => "edited",
-            RoomEvent.Deleted => "deleted",
-            RoomEvent.Reacted => "reacted",
-            _ => "message",
-        });
+        w.WriteString("kind", item.Event.Kind);
         w.WriteString("user", item.Event.User);
         if (item.Event is ConferenceEvent happened) ConferenceFrames.WriteItem(w, happened);
         else RoomFrames.WriteItem(w, item.Event, item.MembersAfter);

@@ -6,6 +6,7 @@ using ActorCluster.Admin;
 using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Rooms;
 using Microsoft.Extensions.Logging;
 

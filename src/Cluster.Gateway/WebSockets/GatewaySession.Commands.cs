@@ -1,7 +1,7 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
+using ActorCluster.Membership;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
@@ -24,16 +24,16 @@ internal sealed partial class GatewaySession
         var fields = command.Fields;
         _ = command.Name switch
         {
-            "create" => ToRoomAsync(command, new RoomCommand.Create(User) { IsAttended = true, Title = fields.Title, Topic = fields.Topic }, RoomWish.Create, _stays.Begin(command.Room!, isLeave: false)),
-            "join" => ToRoomAsync(command, new RoomCommand.Join(User) { IsAttended = true }, RoomWish.Join, _stays.Begin(command.Room!, isLeave: false)),
-            "leave" => ToRoomAsync(command, new RoomCommand.Leave(User), null, _stays.Begin(command.Room!, isLeave: true)),
-            "say" => ToRoomAsync(command, new RoomCommand.Say(User, command.Text!) { Reply = fields.Reply, Files = fields.Files }, RoomWish.Speak),
-            "edit" => ToRoomAsync(command, new RoomCommand.Edit(User, fields.Seq, command.Text!), RoomWish.Speak),
-            "delete" => ToRoomAsync(command, new RoomCommand.Delete(User, fields.Seq)),
-            "react" => ToRoomAsync(command, new RoomCommand.React(User, fields.Seq, command.Text!, fields.IsOff), RoomWish.Speak),
+            "create" => ToRoomAsync(command, new CreateCommand(User) { IsAttended = true, Title = fields.Title, Topic = fields.Topic }, RoomWish.Create, _stays.Begin(command.Room!, isLeave: false)),
+            "join" => ToRoomAsync(command, new JoinCommand(User) { IsAttended = true }, RoomWish.Join, _stays.Begin(command.Room!, isLeave: false)),
+            "leave" => ToRoomAsync(command, new LeaveCommand(User), null, _stays.Begin(command.Room!, isLeave: true)),
+            "say" => ToRoomAsync(command, new SayCommand(User, command.Text!) { Reply = fields.Reply, Files = fields.Files }, RoomWish.Speak),
+            "edit" => ToRoomAsync(command, new EditCommand(User, fields.Seq, command.Text!), RoomWish.Speak),
+            "delete" => ToRoomAsync(command, new DeleteCommand(User, fields.Seq)),
+            "react" => ToRoomAsync(command, new ReactCommand(User, fields.Seq, command.Text!, fields.IsOff), RoomWish.Speak),
             "schedule" => ToRoomAsync(command, new ConferenceCommand.Schedule(User, command.Conference!.Plan!), RoomWish.Create),
             "do" when command.Conference is { } conference => ToRoomAsync(command, new ConferenceCommand.Do(User, conference.Act, conference.Whom, conference.Media)),
-            "do" => ToRoomAsync(command, new RoomCommand.Manage(User, fields.Act!.Value, fields.Whom, command.Text ?? "")),
+            "do" => ToRoomAsync(command, new ManageCommand(User, fields.Act!.Value, fields.Whom, command.Text ?? "")),
             "state" => SeeToAsync(command, StateAsync),
             "publish" or "subscribe" or "answer" or "candidates" or "stop" => SeeToAsync(command, MediaAsync),
             "history" => SeeToAsync(command, HistoryAsync),
@@ -124,7 +124,7 @@ internal sealed partial class GatewaySession
 
     private async Task StateAsync(ClientFrame.Command command)
     {
-        var standing = await _host.StandingAsync(KeyOf(command.Room!)!, User, withConference: true).ConfigureAwait(false);
+        var standing = await _host.StandingAsync(KeyOf(command.Room!)!, User, withState: true).ConfigureAwait(false);
         AnswerRead(standing.Conference is { } state
             ? ServerFrames.Ok(command.Id, w =>
             {

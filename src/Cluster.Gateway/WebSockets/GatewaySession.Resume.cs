@@ -1,5 +1,4 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;

@@ -167,7 +167,7 @@ internal sealed partial class GatewaySession
         var refusal = leave switch
         {
             ConferenceEvent.Did { Act: ConferenceAct.End } => RoomRefusal.Ended,
-            ConferenceEvent.Did or RoomEvent.Managed => RoomRefusal.Removed,
+            ConferenceEvent.Did or ManagedEvent => RoomRefusal.Removed,
             _ => RoomRefusal.NotInRoom,
         };
         Answer(ServerFrames.Left(cursor.Room, refusal.ToString(), refusal == RoomRefusal.NotInRoom ? $"You left {RoomKey.Describe(cursor.Room)} on another connection." : Explain(refusal, cursor.Room)));

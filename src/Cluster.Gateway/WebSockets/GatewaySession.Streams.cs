@@ -39,7 +39,7 @@ internal sealed partial class GatewaySession
         var after = cursor.After;
         if (!Write(cursor, end)) return false;
         // Messages read the same for all; of joins and leaves some sessions make a digest, and for one of them a leave is the end.
-        if (_frame.Length <= SharedFrameBytes && relay.HasSeveral && cursor.After == _items[^1].Seq && _items.TrueForAll(i => i.Event is RoomEvent.Said))
+        if (_frame.Length <= SharedFrameBytes && relay.HasSeveral && cursor.After == _items[^1].Seq && _items.TrueForAll(i => i.Event is SaidEvent))
             relay.Frame = new RoomFrame(cursor.Room, after, cursor.After, _frame.Bytes.ToArray());
         _items.Clear(); // A session that falls silent keeps none of them.
         return true;
@@ -78,14 +78,14 @@ internal sealed partial class GatewaySession
 
     /// <summary>Items from the journal alone tell no member count, so whoever is far behind gets each join and leave. In a conference everybody sees who is there.</summary>
     private bool MayDigest(RoomCursor cursor, RoomItem item) =>
-        !ConferenceKey.Is(cursor.Room) && item.MembersAfter > GatewayLimits.DigestAbove && item.Event is RoomEvent.Joined or RoomEvent.Left && !IsOwnLeave(cursor, item);
+        !ConferenceKey.Is(cursor.Room) && item.MembersAfter > GatewayLimits.DigestAbove && item.Event is JoinedEvent or LeftEvent && !IsOwnLeave(cursor, item);
 
     private byte[] DigestOf(int from, int to)
     {
         int joined = 0, left = 0;
         for (var i = from; i < to; i++)
         {
-            if (_items[i].Event is RoomEvent.Joined) joined++;
+            if (_items[i].Event is JoinedEvent) joined++;
             else left++;
         }
         return ServerFrames.Digest(_items[from].Seq, _items[to - 1].Seq, joined, left, _items[to - 1].MembersAfter ?? 0, _items[to - 1].AtUnixMs);

@@ -94,7 +94,7 @@ internal sealed partial class GatewaySession
         lock (_lock) conferences = [.. _rooms.Keys.Where(ConferenceKey.Is)];
         Dismiss("SignedOut", "This session was ended; sign in again.");
         // Should one fail, the conference drops the user when they have been without a connection for long enough.
-        foreach (var room in conferences) _ = _host.ExecuteAsync(KeyOf(room)!, new RoomCommand.Leave(User), new CommandId(NewClient(), 1), IChatHost.Unordered);
+        foreach (var room in conferences) _ = _host.ExecuteAsync(KeyOf(room)!, new LeaveCommand(User), new CommandId(NewClient(), 1), IRoomHost.Unordered);
     }
 
     /// <summary>To be called about four times a second: what waits for time alone.</summary>

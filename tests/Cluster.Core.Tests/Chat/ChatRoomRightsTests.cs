@@ -66,8 +66,8 @@ public class ChatRoomRightsTests
         room.Restore(new RoomSnapshot("ann", [new RoomMember("ann", 1), new RoomMember("bob", 2)], []));
         Assert.Equal("NotAllowed", Tell(room, "ban ann bob"));
         Assert.Equal("joined eve", Tell(room, "join eve"));
-        Assert.Equal(RoomRefusal.NobodyThere, room.Decide(new RoomCommand.Manage("root", RoomAct.Owner, "eve") { IsAdmin = true }).Refusal);
-        room.Apply(room.Decide(new RoomCommand.Manage("root", RoomAct.Owner, "bob") { IsAdmin = true }).Event!, 3);
+        Assert.Equal(RoomRefusal.NobodyThere, room.Decide(new ManageCommand("root", RoomAct.Owner, "eve") { IsAdmin = true }).Refusal);
+        room.Apply(room.Decide(new ManageCommand("root", RoomAct.Owner, "bob") { IsAdmin = true }).Event!, 3);
         Assert.Equal("ban bob ann", Tell(room, "ban bob ann"));
     }
 
@@ -77,7 +77,7 @@ public class ChatRoomRightsTests
         var room = After(Private, "create ann; say ann before; invite ann bob; join bob");
         Assert.Equal((1, 4), (room.ReadsFrom("ann"), room.ReadsFrom("bob")));
         Assert.Equal(1, After("", "create ann; say ann before; join bob").ReadsFrom("bob"));
-        Assert.Equal(RoomRefusal.NoSuchMessage, room.Decide(new RoomCommand.React("bob", 2, "👍") { Original = new RoomEvent.Said("ann", "before") }).Refusal);
+        Assert.Equal(RoomRefusal.NoSuchMessage, room.Decide(new ReactCommand("bob", 2, "👍") { Original = new SaidEvent("ann", "before") }).Refusal);
     }
 
     [Theory] // Who, what he does to ann's message | what comes of it
@@ -96,13 +96,13 @@ public class ChatRoomRightsTests
     public void A_message_is_changed_by_who_said_it(string user, string change, string outcome)
     {
         var room = After("", "create own; join ann; join bob; join eve; join mod; moderator own mod");
-        var said = new RoomEvent.Said("ann", "hi") { Reactions = [new Reaction("👍", ["eve"])] };
+        var said = new SaidEvent("ann", "hi") { Reactions = [new Reaction("👍", ["eve"])] };
         var words = change.Split(' ');
-        RoomCommand.Change command = words[0] switch
+        ChangeCommand command = words[0] switch
         {
-            "edit" => new RoomCommand.Edit(user, 7, words[1]),
-            "delete" => new RoomCommand.Delete(user, 7),
-            _ => new RoomCommand.React(user, 7, words[1], IsOff: words[0] == "unreact"),
+            "edit" => new EditCommand(user, 7, words[1]),
+            "delete" => new DeleteCommand(user, 7),
+            _ => new ReactCommand(user, 7, words[1], IsOff: words[0] == "unreact"),
         };
         var decision = room.Decide(command with { Original = said });
         Assert.Equal(outcome, decision.Event?.GetType().Name ?? (decision.Refusal == RoomRefusal.None ? "nothing" : $"{decision.Refusal}"));
@@ -112,14 +112,14 @@ public class ChatRoomRightsTests
     [Fact]
     public void A_change_that_is_taken_in_twice_or_late_changes_nothing_more()
     {
-        var said = new RoomEvent.Said("ann", "hi");
-        var edited = new RoomEvent.Edited("ann", 1, "ho").Apply(said, 5);
-        Assert.Equal(edited, new RoomEvent.Edited("ann", 1, "ho").Apply(edited, 5));
-        Assert.Equal(edited, new RoomEvent.Edited("ann", 1, "he").Apply(edited, 4));
-        var reacted = new RoomEvent.Reacted("bob", 1, "👍", IsOff: false).Apply(said, 6);
-        Assert.Same(reacted, new RoomEvent.Reacted("bob", 1, "👍", IsOff: false).Apply(reacted, 6));
-        Assert.Empty(new RoomEvent.Reacted("bob", 1, "👍", IsOff: true).Apply(reacted, 7).Reactions);
-        Assert.Equal(("", true), (new RoomEvent.Deleted("ann", 1).Apply(edited, 8) is var gone ? gone.Text : "", gone.IsDeleted));
+        var said = new SaidEvent("ann", "hi");
+        var edited = new EditedEvent("ann", 1, "ho").Apply(said, 5);
+        Assert.Equal(edited, new EditedEvent("ann", 1, "ho").Apply(edited, 5));
+        Assert.Equal(edited, new EditedEvent("ann", 1, "he").Apply(edited, 4));
+        var reacted = new ReactedEvent("bob", 1, "👍", IsOff: false).Apply(said, 6);
+        Assert.Same(reacted, new ReactedEvent("bob", 1, "👍", IsOff: false).Apply(reacted, 6));
+        Assert.Empty(new ReactedEvent("bob", 1, "👍", IsOff: true).Apply(reacted, 7).Reactions);
+        Assert.Equal(("", true), (new DeletedEvent("ann", 1).Apply(edited, 8) is var gone ? gone.Text : "", gone.IsDeleted));
     }
 
     private static ChatRoom After(string key, string commands)
@@ -132,18 +132,18 @@ public class ChatRoomRightsTests
 
     private static RoomCommand Parse(string command) => command.Split(' ', 3) switch
     {
-        ["create", var user] => new RoomCommand.Create(user),
-        ["join", var user] => new RoomCommand.Join(user),
-        ["leave", var user] => new RoomCommand.Leave(user),
-        ["say", var user, var text] => new RoomCommand.Say(user, text),
-        [var act, var user, .. var whom] => new RoomCommand.Manage(user, Enum.Parse<RoomAct>(act, ignoreCase: true), whom is [var name] ? name : ""),
+        ["create", var user] => new CreateCommand(user),
+        ["join", var user] => new JoinCommand(user),
+        ["leave", var user] => new LeaveCommand(user),
+        ["say", var user, var text] => new SayCommand(user, text),
+        [var act, var user, .. var whom] => new ManageCommand(user, Enum.Parse<RoomAct>(act, ignoreCase: true), whom is [var name] ? name : ""),
         _ => throw new ArgumentException(command),
     };
 
     private static string Tell(ChatRoom room, string command) => room.Decide(Parse(command)) switch
     {
-        { Event: RoomEvent.Said said } => $"said {said.Text}",
-        { Event: RoomEvent.Managed managed } => $"{managed.Act.ToString().ToLowerInvariant()} {managed.User} {managed.Whom}",
+        { Event: SaidEvent said } => $"said {said.Text}",
+        { Event: ManagedEvent managed } => $"{managed.Act.ToString().ToLowerInvariant()} {managed.User} {managed.Whom}",
         { Event: { } happened } => $"{happened.GetType().Name.ToLowerInvariant()} {happened.User}",
         { Refusal: not RoomRefusal.None } refused => refused.Refusal.ToString(),
         { KnownSeq: > 0 } known => $"known {known.KnownSeq}",

@@ -32,19 +32,19 @@ public class ChatRoomTests
     public void A_text_of_the_longest_length_is_said_and_one_more_character_is_refused()
     {
         var room = After("create ann");
-        Assert.NotNull(room.Decide(new RoomCommand.Say("ann", new string('x', ChatRoom.TextCharactersMax))).Event);
-        Assert.Equal(RoomRefusal.TextTooLong, room.Decide(new RoomCommand.Say("ann", new string('x', ChatRoom.TextCharactersMax + 1))).Refusal);
+        Assert.NotNull(room.Decide(new SayCommand("ann", new string('x', ChatRoom.TextCharactersMax))).Event);
+        Assert.Equal(RoomRefusal.TextTooLong, room.Decide(new SayCommand("ann", new string('x', ChatRoom.TextCharactersMax + 1))).Refusal);
     }
 
     [Fact]
     public void A_full_room_takes_nobody_but_those_who_are_in_it()
     {
         var room = new ChatRoom();
-        for (var i = 1; i <= ChatRoom.MembersMax; i++) room.Apply(room.Decide(new RoomCommand.Join($"u{i}")).Event!, i);
-        Assert.Equal(RoomRefusal.RoomFull, room.Decide(new RoomCommand.Join("late")).Refusal);
-        Assert.Equal(5, room.Decide(new RoomCommand.Join("u5")).KnownSeq);
-        room.Apply(room.Decide(new RoomCommand.Leave("u5")).Event!, ChatRoom.MembersMax + 1);
-        Assert.NotNull(room.Decide(new RoomCommand.Join("late")).Event);
+        for (var i = 1; i <= ChatRoom.MembersMax; i++) room.Apply(room.Decide(new JoinCommand($"u{i}")).Event!, i);
+        Assert.Equal(RoomRefusal.RoomFull, room.Decide(new JoinCommand("late")).Refusal);
+        Assert.Equal(5, room.Decide(new JoinCommand("u5")).KnownSeq);
+        room.Apply(room.Decide(new LeaveCommand("u5")).Event!, ChatRoom.MembersMax + 1);
+        Assert.NotNull(room.Decide(new JoinCommand("late")).Event);
     }
 
     [Fact]
@@ -69,16 +69,16 @@ public class ChatRoomTests
 
     private static RoomCommand Parse(string command) => command.Split(' ', 3) switch
     {
-        ["create", var user] => new RoomCommand.Create(user),
-        ["join", var user] => new RoomCommand.Join(user),
-        ["leave", var user] => new RoomCommand.Leave(user),
-        ["say", var user, var text] => new RoomCommand.Say(user, text),
+        ["create", var user] => new CreateCommand(user),
+        ["join", var user] => new JoinCommand(user),
+        ["leave", var user] => new LeaveCommand(user),
+        ["say", var user, var text] => new SayCommand(user, text),
         _ => throw new ArgumentException(command),
     };
 
     private static string Tell(RoomDecision decision) => decision switch
     {
-        { Event: RoomEvent.Said said } => $"Said {said.User}: {said.Text}",
+        { Event: SaidEvent said } => $"Said {said.User}: {said.Text}",
         { Event: { } happened } => $"{happened.GetType().Name} {happened.User}",
         { Refusal: not RoomRefusal.None } => decision.Refusal.ToString(),
         { KnownSeq: > 0 } => $"known {decision.KnownSeq}",

@@ -68,7 +68,7 @@ public sealed class ChatHostTests : TestKit
     public async Task A_command_that_came_before_its_predecessor_waits_for_it()
     {
         _host.Start(Sys, Region(), null);
-        var (first, second) = (_host.ExecuteAsync("raku", new RoomCommand.Say("ann", "1"), Id with { Sequence = 1 }, 0), SayAsync(after: 1));
+        var (first, second) = (_host.ExecuteAsync("raku", new SayCommand("ann", "1"), Id with { Sequence = 1 }, 0), SayAsync(after: 1));
         var (early, late) = (await ExpectMsgAsync<RoomCall>(), await ExpectMsgAsync<RoomCall>());
         Answer(Failed(late, HostFailure.OutOfOrder));
         Answer(Failed(late, HostFailure.OutOfOrder));
@@ -140,7 +140,7 @@ public sealed class ChatHostTests : TestKit
 
     private static RoomAnswer Failed(RoomCall call, HostFailure kind) => new(call.Number, null, null, new RoomFailure(kind, "so"));
 
-    private Task<RoomReply> SayAsync(long after = IChatHost.Unordered) => _host.ExecuteAsync("raku", new RoomCommand.Say("ann", "hi"), Id, after);
+    private Task<RoomReply> SayAsync(long after = IRoomHost.Unordered) => _host.ExecuteAsync("raku", new SayCommand("ann", "hi"), Id, after);
 
     private void Answer(RoomAnswer answer) => Sys.ActorSelection("/user/" + PresenceRegion.Holder).Tell(new RoomAnswers([answer]), TestActor);
 

@@ -82,9 +82,9 @@ public class ConferenceTests
     {
         var conference = new Conference();
         Apply(conference, new ConferenceCommand.Schedule("ann", new ConferencePlan { PeopleMax = 2, Media = MediaKinds.Audio }), 1);
-        Apply(conference, new RoomCommand.Join("bob"), 2);
-        Apply(conference, new RoomCommand.Join("cid"), 3);
-        Assert.Equal(RoomRefusal.RoomFull, conference.Decide(new RoomCommand.Join("ann"), 0).Refusal);
+        Apply(conference, new JoinCommand("bob"), 2);
+        Apply(conference, new JoinCommand("cid"), 3);
+        Assert.Equal(RoomRefusal.RoomFull, conference.Decide(new JoinCommand("ann"), 0).Refusal);
         Assert.Equal(RoomRefusal.MediaNotAllowed, conference.Decide(new ConferenceCommand.Do("bob", ConferenceAct.Send, Sends: MediaKinds.Audio | MediaKinds.Camera), 0).Refusal);
         Assert.NotNull(conference.Decide(new ConferenceCommand.Do("bob", ConferenceAct.Send, Sends: MediaKinds.Audio), 0).Event);
     }
@@ -120,8 +120,8 @@ public class ConferenceTests
         var conference = After(Standup);
         for (var i = 1; i <= Conference.KnownMax + 10; i++)
         {
-            Apply(conference, new RoomCommand.Join($"u{i}"), 2 * i);
-            Apply(conference, new RoomCommand.Leave($"u{i}"), (2 * i) + 1);
+            Apply(conference, new JoinCommand($"u{i}"), 2 * i);
+            Apply(conference, new LeaveCommand($"u{i}"), (2 * i) + 1);
         }
         var people = conference.StateFor("")!.People;
         Assert.Equal(Conference.KnownMax, people.Count);
@@ -158,9 +158,9 @@ public class ConferenceTests
         var (user, whom) = (words[0], words.ElementAtOrDefault(2) ?? "");
         return (words[1] switch
         {
-            "join" => new RoomCommand.Join(user),
-            "leave" => new RoomCommand.Leave(user),
-            "say" => new RoomCommand.Say(user, whom),
+            "join" => new JoinCommand(user),
+            "leave" => new LeaveCommand(user),
+            "say" => new SayCommand(user, whom),
             "schedule" when whom == "lobby" => new ConferenceCommand.Schedule(user, new ConferencePlan { HasLobby = true }),
             "schedule" => new ConferenceCommand.Schedule(user, new ConferencePlan { Starts = whom.Length > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(long.Parse(whom)) : null }),
             "send" => new ConferenceCommand.Do(user, ConferenceAct.Send, whom, MediaKinds.Camera),

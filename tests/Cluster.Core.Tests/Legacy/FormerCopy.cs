@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Diagnostics;
 using System.IO.Compression;
+using ActorCluster.Chat;
 using ActorCluster.Legacy;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -85,7 +86,7 @@ internal sealed class FormerCopy : IDisposable
         command.CommandText = $"SELECT sequence_number, manifest, snapshot FROM ac_snapshot WHERE persistence_id='{RoomJournal.IdOf(room).Replace("'", "''", StringComparison.Ordinal)}'";
         using var reader = command.ExecuteReader();
         Assert.True(reader.Read(), $"Room {room} has no snapshot.");
-        var memory = new RoomMemory();
+        var memory = new RoomMemory(new ChatRoom());
         memory.Restore((RoomSnapshot)RoomWire.Types.Single(t => t.Type == typeof(RoomSnapshot)).Read(reader.GetString(1), (byte[])reader.GetValue(2)), reader.GetInt64(0));
         return memory;
     }

@@ -225,7 +225,7 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
         var items = await journal.ReadAsync(Shown(store, room), 0, int.MaxValue);
         Assert.Equal(
             room.Items.Where(i => i.Seq >= first).Select(i => (i.Seq, i.Kind, i.User, i.Text, i.At)),
-            items.Select(i => (i.Seq, i.Event is RoomEvent.Said ? "message" : i.Event.GetType().Name.ToLowerInvariant(), i.Event.User, (i.Event as RoomEvent.Said)?.Text, i.AtUnixMs)));
+            items.Select(i => (i.Seq, i.Event is SaidEvent ? "message" : i.Event.GetType().Name.ToLowerInvariant(), i.Event.User, (i.Event as SaidEvent)?.Text, i.AtUnixMs)));
 
         var memory = store.Recover(Shown(store, room));
         Assert.Equal((room.Seq, room.Members.Length), (memory.Head, memory.Members));
@@ -238,7 +238,7 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
             foreach (var (place, item) in client.OrderByDescending(i => i.Command).Index())
             {
                 var id = new CommandId(new ClientId(UInt128.Parse(item.Client, NumberStyles.HexNumber, CultureInfo.InvariantCulture)), item.Command);
-                var turn = memory.Take(new RoomCommand.Say("nobody", ""), id, IChatHost.Unordered, item.At);
+                var turn = memory.Take(new SayCommand("nobody", ""), id, IRoomHost.Unordered, item.At);
                 if (place >= CommandWindow.PerClientMax) Assert.Equal(HostFailure.TooOld, turn.Failure?.Kind);
                 else Assert.Equal(new RoomReply(RoomRefusal.None, item.Seq, item.Seq >= first ? after[item.Seq] : room.Members.Length), turn.Reply);
             }

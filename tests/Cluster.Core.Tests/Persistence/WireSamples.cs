@@ -1,5 +1,4 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
 using ActorCluster.Presence;
@@ -47,10 +46,10 @@ internal static class WireSamples
 
     private static readonly RoomEvent[] s_events =
     [
-        new RoomEvent.Created("ann") { IsAttended = true, IsOwned = true, Title = "title", Topic = "topic" },
-        new RoomEvent.Joined("bob") { IsAttended = true },
-        new RoomEvent.Left("eve"),
-        new RoomEvent.Said("ann", "こんにちは")
+        new CreatedEvent("ann") { IsAttended = true, IsOwned = true, Title = "title", Topic = "topic" },
+        new JoinedEvent("bob") { IsAttended = true },
+        new LeftEvent("eve"),
+        new SaidEvent("ann", "こんにちは")
         {
             Reply = 11,
             EditedBy = 12,
@@ -58,10 +57,10 @@ internal static class WireSamples
             Reactions = [new Reaction("👍", ["bob", "eve"])],
             Files = [new RoomFile("id", "plan.png", "image/png", 13)],
         },
-        .. s_roomActs.Select(act => new RoomEvent.Managed("ann", act, "bob", "text")),
-        new RoomEvent.Edited("ann", 14, "new text"),
-        new RoomEvent.Deleted("ann", 15),
-        new RoomEvent.Reacted("bob", 16, "👍", true),
+        .. s_roomActs.Select(act => new ManagedEvent("ann", act, "bob", "text")),
+        new EditedEvent("ann", 14, "new text"),
+        new DeletedEvent("ann", 15),
+        new ReactedEvent("bob", 16, "👍", true),
         new ConferenceEvent.Scheduled("ann", s_plan),
         new ConferenceEvent.Waits("bob"),
         .. s_conferenceActs.Select(act => new ConferenceEvent.Did("ann", act, "bob", MediaKinds.Screen)),
@@ -70,14 +69,14 @@ internal static class WireSamples
 
     private static readonly RoomCommand[] s_commands =
     [
-        new RoomCommand.Create("ann") { IsAttended = true, Title = "title", Topic = "topic", IsAdmin = true },
-        new RoomCommand.Join("bob") { IsAttended = true },
-        new RoomCommand.Leave("eve"),
-        new RoomCommand.Say("ann", "text") { Reply = 17, Files = ["one", "two"] },
-        new RoomCommand.Manage("ann", RoomAct.Ban, "bob", "text"),
-        new RoomCommand.Edit("ann", 18, "new text"),
-        new RoomCommand.Delete("ann", 19),
-        new RoomCommand.React("bob", 20, "👍", true),
+        new CreateCommand("ann") { IsAttended = true, Title = "title", Topic = "topic", IsAdmin = true },
+        new JoinCommand("bob") { IsAttended = true },
+        new LeaveCommand("eve"),
+        new SayCommand("ann", "text") { Reply = 17, Files = ["one", "two"] },
+        new ManageCommand("ann", RoomAct.Ban, "bob", "text"),
+        new EditCommand("ann", 18, "new text"),
+        new DeleteCommand("ann", 19),
+        new ReactCommand("bob", 20, "👍", true),
         new ConferenceCommand.Schedule("ann", s_plan),
         new ConferenceCommand.Do("ann", ConferenceAct.Send, "bob", MediaKinds.Camera),
     ];

@@ -22,5 +22,5 @@ public sealed class CallOutboxTests
         await TestCluster.UntilAsync("four messages", () => sent, all => all.SequenceEqual(["raku 0-0", "raku 1-64", "raku 65-100", "cro 101-101"]));
     }
 
-    private static RoomCall Call(string room, int number) => new(room, number, new RoomCommand.Say("ann", "hello"), new CommandId(new ClientId(1), number), 0);
+    private static RoomCall Call(string room, int number) => new(room, number, new SayCommand("ann", "hello"), new CommandId(new ClientId(1), number), 0);
 }

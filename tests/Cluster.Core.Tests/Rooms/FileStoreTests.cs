@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Rooms;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
@@ -48,7 +47,7 @@ public abstract class FileStoreTests : IDisposable
         var both = await Task.WhenAll(SayAsync(node, "raku", "ann", second, first), SayAsync(node, "raku", "ann", first)); // One of them is first.
         Assert.Equal([RoomRefusal.None, RoomRefusal.NoSuchFile], both.Select(r => r.Refusal).Order());
         var seq = both.Max(r => r.Seq);
-        var said = (RoomEvent.Said)(await node.Host.ReadAsync("raku", seq - 1, 1))!.Single().Event;
+        var said = (SaidEvent)(await node.Host.ReadAsync("raku", seq - 1, 1))!.Single().Event;
         Assert.Equal(said.Files, both[0].Seq > 0 ? [second, first] : [first]);
         Assert.Equal((first, seq), await files.FindAsync("raku", first.Id));
         Assert.Null(await files.FindAsync("perl", first.Id));
@@ -61,7 +60,7 @@ public abstract class FileStoreTests : IDisposable
         Assert.Null(await files.FindAsync("raku", first.Id));
         for (var since = Stopwatch.GetTimestamp(); await files.ReadAsync(first.Id, 0) is not null || await files.ReadAsync(first.Id, 2) is not null; await Task.Delay(20))
             Assert.True(Stopwatch.GetElapsedTime(since) < TimeSpan.FromSeconds(30), "Its content is still in the store after 30 s.");
-        Assert.Empty(((RoomEvent.Said)(await node.Host.ReadAsync("raku", seq - 1, 1))!.Single().Event).Files);
+        Assert.Empty(((SaidEvent)(await node.Host.ReadAsync("raku", seq - 1, 1))!.Single().Event).Files);
     }
 
     [Fact]
@@ -96,9 +95,9 @@ public abstract class FileStoreTests : IDisposable
         await node.Client.JoinAsync("raku", "ann");
         var file = await BringAsync(files, "raku", "ann", 5);
         var client = new ClientId(9);
-        var replies = await Task.WhenAll(Enumerable.Range(1, 5).Select(i => node.Host.ExecuteAsync("raku", new RoomCommand.Say("ann", $"{i}") { Files = i == 2 ? [file.Id] : [] }, new CommandId(client, i), i - 1)));
+        var replies = await Task.WhenAll(Enumerable.Range(1, 5).Select(i => node.Host.ExecuteAsync("raku", new SayCommand("ann", $"{i}") { Files = i == 2 ? [file.Id] : [] }, new CommandId(client, i), i - 1)));
         Assert.Equal([2, 3, 4, 5, 6], replies.Select(r => r.Seq));
-        Assert.Equal(replies[1], await node.Host.ExecuteAsync("raku", new RoomCommand.Say("ann", "2") { Files = [file.Id] }, new CommandId(client, 2), 1)); // A repeat finds no file any more, and the first answer.
+        Assert.Equal(replies[1], await node.Host.ExecuteAsync("raku", new SayCommand("ann", "2") { Files = [file.Id] }, new CommandId(client, 2), 1)); // A repeat finds no file any more, and the first answer.
     }
 
     [Fact]
@@ -126,5 +125,5 @@ public abstract class FileStoreTests : IDisposable
     }
 
     private Task<RoomReply> SayAsync(RoomNode node, string room, string user, params IReadOnlyList<RoomFile> files) =>
-        node.Host.ExecuteAsync(room, new RoomCommand.Say(user, "") { Files = [.. files.Select(f => f.Id)] }, new CommandId(new ClientId(7), Interlocked.Increment(ref _command)), IChatHost.Unordered);
+        node.Host.ExecuteAsync(room, new SayCommand(user, "") { Files = [.. files.Select(f => f.Id)] }, new CommandId(new ClientId(7), Interlocked.Increment(ref _command)), IRoomHost.Unordered);
 }

@@ -1,6 +1,5 @@
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -37,25 +36,25 @@ public sealed class RoomActorTests : TestKit
     public async Task What_is_answered_is_there_after_a_restart_and_a_repeat_gets_the_first_answer()
     {
         var room = Start();
-        Assert.Equal(new RoomReply(RoomRefusal.None, 1, 1), (await AskAsync(room, 1, new RoomCommand.Join("ann"))).Reply);
-        Assert.Equal(new RoomReply(RoomRefusal.None, 2, 2), (await AskAsync(room, 2, new RoomCommand.Join("bob"))).Reply);
+        Assert.Equal(new RoomReply(RoomRefusal.None, 1, 1), (await AskAsync(room, 1, new JoinCommand("ann"))).Reply);
+        Assert.Equal(new RoomReply(RoomRefusal.None, 2, 2), (await AskAsync(room, 2, new JoinCommand("bob"))).Reply);
         await StopAsync(room);
 
         var next = Start();
-        Assert.Equal(new RoomReply(RoomRefusal.None, 1, 1), (await AskAsync(next, 1, new RoomCommand.Join("ann"))).Reply);
-        Assert.Equal(new RoomReply(RoomRefusal.None, 3, 2), (await AskAsync(next, 3, new RoomCommand.Say("bob", "hi"))).Reply);
+        Assert.Equal(new RoomReply(RoomRefusal.None, 1, 1), (await AskAsync(next, 1, new JoinCommand("ann"))).Reply);
+        Assert.Equal(new RoomReply(RoomRefusal.None, 3, 2), (await AskAsync(next, 3, new SayCommand("bob", "hi"))).Reply);
     }
 
     [Fact]
     public async Task A_write_that_fails_answers_nobody_with_success_neither_a_repeat_nor_a_question()
     {
         var room = Start();
-        await AskAsync(room, 1, new RoomCommand.Join("ann"));
+        await AskAsync(room, 1, new JoinCommand("ann"));
         _turnstile.Enter();
-        Tell(room, 2, new RoomCommand.Say("ann", "hi"));
-        Tell(room, 2, new RoomCommand.Say("ann", "hi"));
+        Tell(room, 2, new SayCommand("ann", "hi"));
+        Tell(room, 2, new SayCommand("ann", "hi"));
         room.Tell(new RoomQuestion("raku", ++_number, "ann"), TestActor);
-        Tell(room, 3, new RoomCommand.Say("bob", "hi"));
+        Tell(room, 3, new SayCommand("bob", "hi"));
         _store.Execute("CREATE TRIGGER full BEFORE INSERT ON ac_journal BEGIN SELECT RAISE(ABORT, 'disk full'); END");
         await WatchAsync(room);
         _turnstile.Leave();
@@ -64,34 +63,34 @@ public sealed class RoomActorTests : TestKit
         Assert.All(answers, a => Assert.Equal(HostFailure.StoreUnavailable, a.Failure?.Kind));
         await ExpectTerminatedAsync(room);
         _store.Execute("DROP TRIGGER full");
-        Assert.Equal(2, (await AskAsync(Start(), 2, new RoomCommand.Say("ann", "hi"))).Reply?.Seq);
+        Assert.Equal(2, (await AskAsync(Start(), 2, new SayCommand("ann", "hi"))).Reply?.Seq);
     }
 
     [Fact]
     public async Task While_the_store_is_away_a_room_refuses_and_stays()
     {
         var room = Start();
-        await AskAsync(room, 1, new RoomCommand.Join("ann"));
+        await AskAsync(room, 1, new JoinCommand("ann"));
         _journal.IsAway = () => true;
         _store.Execute("CREATE TRIGGER full BEFORE INSERT ON ac_journal BEGIN SELECT RAISE(ABORT, 'disk full'); END"); // A write would end it.
-        Assert.Equal(HostFailure.StoreUnavailable, (await AskAsync(room, 2, new RoomCommand.Say("ann", "hi"))).Failure?.Kind);
+        Assert.Equal(HostFailure.StoreUnavailable, (await AskAsync(room, 2, new SayCommand("ann", "hi"))).Failure?.Kind);
 
         _store.Execute("DROP TRIGGER full");
         _journal.IsAway = () => false;
-        Assert.Equal(2, (await AskAsync(room, 2, new RoomCommand.Say("ann", "hi"))).Reply?.Seq);
+        Assert.Equal(2, (await AskAsync(room, 2, new SayCommand("ann", "hi"))).Reply?.Seq);
     }
 
     [Fact]
     public async Task A_busy_room_writes_what_waits_in_one_commit_and_in_order()
     {
         var room = Start();
-        await AskAsync(room, 1, new RoomCommand.Join("ann"));
+        await AskAsync(room, 1, new JoinCommand("ann"));
         _turnstile.Enter();
-        for (var i = 2; i <= 200; i++) Tell(room, i, new RoomCommand.Say("ann", $"{i}"));
+        for (var i = 2; i <= 200; i++) Tell(room, i, new SayCommand("ann", $"{i}"));
         _turnstile.Leave();
 
         Assert.Equal(Enumerable.Range(2, 199).Select(i => (long)i), (await AnswersAsync(199)).Select(a => a.Reply!.Seq));
-        Assert.Equal(Enumerable.Range(2, 199).Select(i => $"{i}"), (await _journal.ReadAsync("raku", 1, 1_000)).Select(i => ((RoomEvent.Said)i.Event).Text));
+        Assert.Equal(Enumerable.Range(2, 199).Select(i => $"{i}"), (await _journal.ReadAsync("raku", 1, 1_000)).Select(i => ((SaidEvent)i.Event).Text));
         Assert.InRange(Convert.ToInt32(_store.Execute("SELECT count(DISTINCT created) FROM ac_journal")), 2, 4);
     }
 
@@ -99,8 +98,8 @@ public sealed class RoomActorTests : TestKit
     public async Task A_snapshot_that_is_taken_while_events_are_written_holds_what_the_journal_holds()
     {
         var room = Start();
-        await AskAsync(room, 1, new RoomCommand.Join("ann"));
-        for (var i = 2; i <= 2 * RoomActor.SnapshotEvery; i++) Tell(room, i, i % 10 == 0 ? new RoomCommand.Join($"u{i}") : new RoomCommand.Say("ann", "hi"));
+        await AskAsync(room, 1, new JoinCommand("ann"));
+        for (var i = 2; i <= 2 * RoomActor.SnapshotEvery; i++) Tell(room, i, i % 10 == 0 ? new JoinCommand($"u{i}") : new SayCommand("ann", "hi"));
         await AnswersAsync((2 * RoomActor.SnapshotEvery) - 1);
         var standing = await QuestionAsync(room, "u10");
         await StopAsync(room);
@@ -110,13 +109,13 @@ public sealed class RoomActorTests : TestKit
         _store.Execute("DELETE FROM ac_journal WHERE sequence_number <= (SELECT max(sequence_number) FROM ac_snapshot)-1");
         var next = Start();
         Assert.Equal(standing with { HeadAt = 0 }, await QuestionAsync(next, "u10") with { HeadAt = 0 }); // Snapshots do not keep it.
-        Assert.Equal(1990, (await AskAsync(next, 1990, new RoomCommand.Join("u1990"))).Reply?.Seq);
+        Assert.Equal(1990, (await AskAsync(next, 1990, new JoinCommand("u1990"))).Reply?.Seq);
     }
 
     [Fact]
     public async Task A_rehearsal_lives_through_snapshots_and_leaves_no_trace()
     {
-        await AskAsync(Start(), 1, new RoomCommand.Join("ann"));
+        await AskAsync(Start(), 1, new JoinCommand("ann"));
         _store.Execute("CREATE TABLE seen AS SELECT 0 AS snapshots; CREATE TRIGGER saved AFTER INSERT ON ac_snapshot BEGIN UPDATE seen SET snapshots = snapshots + 1; END");
         await RoomWarmUp.RunAsync(Sys, "rehearsal", _journal);
 
@@ -129,11 +128,11 @@ public sealed class RoomActorTests : TestKit
     public async Task A_former_owner_refuses_nobody_by_what_he_remembers()
     {
         var former = Start();
-        await AskAsync(former, 1, new RoomCommand.Join("ann"));
-        await AskAsync(Start(), 2, new RoomCommand.Join("bob"));
+        await AskAsync(former, 1, new JoinCommand("ann"));
+        await AskAsync(Start(), 2, new JoinCommand("bob"));
 
         await WatchAsync(former);
-        Assert.Equal(HostFailure.Unavailable, (await AskAsync(former, 3, new RoomCommand.Say("bob", "hi"))).Failure?.Kind);
+        Assert.Equal(HostFailure.Unavailable, (await AskAsync(former, 3, new SayCommand("bob", "hi"))).Failure?.Kind);
         await ExpectTerminatedAsync(former);
     }
 
@@ -141,30 +140,30 @@ public sealed class RoomActorTests : TestKit
     public async Task Two_owners_never_write_two_histories()
     {
         var former = Start();
-        await AskAsync(former, 1, new RoomCommand.Join("ann"));
-        Assert.Equal(2, (await AskAsync(Start(), 2, new RoomCommand.Join("bob"))).Reply?.Seq);
+        await AskAsync(former, 1, new JoinCommand("ann"));
+        Assert.Equal(2, (await AskAsync(Start(), 2, new JoinCommand("bob"))).Reply?.Seq);
 
         await WatchAsync(former);
         _turnstile.Enter();
-        Tell(former, 3, new RoomCommand.Say("ann", "one"));
-        Tell(former, 4, new RoomCommand.Say("ann", "two"));
+        Tell(former, 3, new SayCommand("ann", "one"));
+        Tell(former, 4, new SayCommand("ann", "two"));
         _turnstile.Leave();
         Assert.All(await AnswersAsync(2), a => Assert.Equal(HostFailure.Unavailable, a.Failure?.Kind));
         await ExpectTerminatedAsync(former);
-        Assert.Equal([new RoomEvent.Created("ann") { IsOwned = true }, new RoomEvent.Joined("bob")], (await _journal.ReadAsync("raku", 0, 10)).Select(i => i.Event));
+        Assert.Equal([new CreatedEvent("ann") { IsOwned = true }, new JoinedEvent("bob")], (await _journal.ReadAsync("raku", 0, 10)).Select(i => i.Event));
     }
 
     [Fact]
     public async Task A_room_that_knows_more_than_the_store_writes_nothing_behind_the_gap()
     {
         var room = Start();
-        for (var i = 1; i <= 3; i++) await AskAsync(room, i, new RoomCommand.Join($"u{i}"));
+        for (var i = 1; i <= 3; i++) await AskAsync(room, i, new JoinCommand($"u{i}"));
         _store.Execute("DELETE FROM ac_journal WHERE sequence_number > 1");
 
         await WatchAsync(room);
-        Assert.Equal(HostFailure.Unavailable, (await AskAsync(room, 4, new RoomCommand.Say("u1", "hi"))).Failure?.Kind);
+        Assert.Equal(HostFailure.Unavailable, (await AskAsync(room, 4, new SayCommand("u1", "hi"))).Failure?.Kind);
         await ExpectTerminatedAsync(room);
-        Assert.Equal(2, (await AskAsync(Start(), 4, new RoomCommand.Say("u1", "hi"))).Reply?.Seq);
+        Assert.Equal(2, (await AskAsync(Start(), 4, new SayCommand("u1", "hi"))).Reply?.Seq);
     }
 
     [Fact]
@@ -173,9 +172,9 @@ public sealed class RoomActorTests : TestKit
         using var asItWas = new TestStore();
         var late = new TaskCompletionSource();
         using var slow = new RoomJournal(asItWas.Address with { Reach = () => late.Task });
-        var room = Sys.ActorOf(Props.Create(() => new RoomActor("raku", slow, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)));
+        var room = Sys.ActorOf(Props.Create(() => new ChatRoomActor("raku", slow, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)));
         room.Tell(new RoomQuestion("raku", 0, "u1"), TestActor);
-        for (var i = 1; i <= RoomActor.SnapshotEvery; i++) Tell(room, i, new RoomCommand.Join($"u{i}"));
+        for (var i = 1; i <= RoomActor.SnapshotEvery; i++) Tell(room, i, new JoinCommand($"u{i}"));
         await AnswersAsync(RoomActor.SnapshotEvery);
 
         late.SetResult();
@@ -186,7 +185,7 @@ public sealed class RoomActorTests : TestKit
     public async Task A_room_whose_snapshot_is_ahead_of_its_journal_says_so_at_once()
     {
         var room = Start();
-        for (var i = 1; i <= RoomActor.SnapshotWorthwhile; i++) Tell(room, i, new RoomCommand.Join($"u{i}"));
+        for (var i = 1; i <= RoomActor.SnapshotWorthwhile; i++) Tell(room, i, new JoinCommand($"u{i}"));
         await AnswersAsync(RoomActor.SnapshotWorthwhile);
         await StopAsync(room);
         await AwaitAssertAsync(() => Assert.Equal(1L, _store.Execute("SELECT count(*) FROM ac_snapshot")));
@@ -203,11 +202,11 @@ public sealed class RoomActorTests : TestKit
     public async Task A_room_with_an_event_of_a_newer_release_says_so_and_writes_nothing()
     {
         var room = Start();
-        await AskAsync(room, 1, new RoomCommand.Join("ann"));
+        await AskAsync(room, 1, new JoinCommand("ann"));
         await StopAsync(room);
         _store.Execute("INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, identifier, manifest, message) SELECT persistence_id, 2, 0, created, identifier, 'room.pinned.v1', message FROM ac_journal");
 
-        var answer = await AskAsync(Start(), 2, new RoomCommand.Say("ann", "hi"));
+        var answer = await AskAsync(Start(), 2, new SayCommand("ann", "hi"));
         Assert.Equal(HostFailure.Faulted, answer.Failure?.Kind);
         Assert.Contains("room.pinned.v1", answer.Failure!.Text, StringComparison.Ordinal);
         Assert.Equal(2L, _store.Execute("SELECT count(*) FROM ac_journal"));
@@ -219,9 +218,9 @@ public sealed class RoomActorTests : TestKit
         var room = Start();
         room.Tell(new RoomListen("raku"), TestActor);
         Assert.Equal(new RoomListening("raku", 0, 0), await ExpectMsgAsync<RoomListening>());
-        Tell(room, 1, new RoomCommand.Join("ann"));
-        Tell(room, 2, new RoomCommand.Join("bob"));
-        Tell(room, 3, new RoomCommand.Leave("ann"));
+        Tell(room, 1, new JoinCommand("ann"));
+        Tell(room, 2, new JoinCommand("bob"));
+        Tell(room, 3, new LeaveCommand("ann"));
         var items = new List<RoomItem>();
         while (items.Count < 3) items.AddRange((await FishForMessageAsync(m => m is RoomNews)) is RoomNews news ? news.Items : []);
         Assert.Equal([(1, 1), (2, 2), (3, 1)], items.Select(i => (i.Seq, i.MembersAfter)));
@@ -231,7 +230,7 @@ public sealed class RoomActorTests : TestKit
     public async Task A_message_to_a_room_with_as_many_members_as_it_can_have_goes_once_to_each_node()
     {
         var room = Start();
-        for (var i = 1; i <= ChatRoom.MembersMax; i++) Tell(room, i, new RoomCommand.Join($"u{i}"));
+        for (var i = 1; i <= ChatRoom.MembersMax; i++) Tell(room, i, new JoinCommand($"u{i}"));
         await AnswersAsync(ChatRoom.MembersMax);
         var nodes = Enumerable.Range(0, 3).Select(_ => CreateTestProbe()).ToList();
         foreach (var node in nodes)
@@ -239,7 +238,7 @@ public sealed class RoomActorTests : TestKit
             room.Tell(new RoomListen("raku"), node);
             Assert.Equal(ChatRoom.MembersMax, (await node.ExpectMsgAsync<RoomListening>()).Members);
         }
-        await AskAsync(room, ChatRoom.MembersMax + 1, new RoomCommand.Say("u7", "hi"));
+        await AskAsync(room, ChatRoom.MembersMax + 1, new SayCommand("u7", "hi"));
         foreach (var node in nodes) Assert.Single((await node.ExpectMsgAsync<RoomNews>()).Items);
         foreach (var node in nodes) await node.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(100));
     }
@@ -257,7 +256,7 @@ public sealed class RoomActorTests : TestKit
         .And(WireSerializer.Setup(RoomWire.Types));
 
     private IActorRef Start(string? name = null) =>
-        Sys.ActorOf(Props.Create(() => new RoomActor("raku", _journal, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)), name is null ? null : $"{name}-{++_number}");
+        Sys.ActorOf(Props.Create(() => new ChatRoomActor("raku", _journal, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)), name is null ? null : $"{name}-{++_number}");
 
     private async Task StopAsync(IActorRef room)
     {
@@ -267,7 +266,7 @@ public sealed class RoomActorTests : TestKit
     }
 
     private void Tell(IActorRef room, long sequence, RoomCommand command) =>
-        room.Tell(new RoomCall("raku", ++_number, command, new CommandId(new ClientId(7), sequence), IChatHost.Unordered), TestActor);
+        room.Tell(new RoomCall("raku", ++_number, command, new CommandId(new ClientId(7), sequence), IRoomHost.Unordered), TestActor);
 
     private async Task<RoomAnswer> AskAsync(IActorRef room, long sequence, RoomCommand command)
     {

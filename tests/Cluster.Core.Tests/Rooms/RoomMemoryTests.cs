@@ -1,6 +1,5 @@
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Rooms;
@@ -8,14 +7,14 @@ namespace ActorCluster.Tests.Rooms;
 public class RoomMemoryTests
 {
     private static readonly ClientId Client = new(7);
-    private readonly RoomMemory _room = new();
+    private readonly RoomMemory _room = new(new ChatRoom());
 
     [Fact]
     public void A_repeat_gets_the_first_answer_and_takes_no_effect()
     {
-        var first = Take(1, 0, new RoomCommand.Join("ann"));
-        Take(2, 1, new RoomCommand.Join("bob"));
-        var again = Take(1, 0, new RoomCommand.Join("ann"));
+        var first = Take(1, 0, new JoinCommand("ann"));
+        Take(2, 1, new JoinCommand("bob"));
+        var again = Take(1, 0, new JoinCommand("ann"));
         Assert.Equal(first.Reply, again.Reply);
         Assert.Null(again.Stored);
         Assert.Equal(2, _room.Head);
@@ -24,45 +23,45 @@ public class RoomMemoryTests
     [Fact]
     public void A_command_waits_for_the_one_before_it()
     {
-        Assert.Equal(HostFailure.OutOfOrder, Take(2, 1, new RoomCommand.Join("ann")).Failure?.Kind);
-        Take(1, 0, new RoomCommand.Join("ann"));
-        Assert.NotNull(Take(2, 1, new RoomCommand.Say("ann", "hi")).Stored);
+        Assert.Equal(HostFailure.OutOfOrder, Take(2, 1, new JoinCommand("ann")).Failure?.Kind);
+        Take(1, 0, new JoinCommand("ann"));
+        Assert.NotNull(Take(2, 1, new SayCommand("ann", "hi")).Stored);
     }
 
     [Fact]
     public void A_refusal_counts_as_handled()
     {
-        Assert.Equal(RoomRefusal.NotInRoom, Take(1, 0, new RoomCommand.Say("ann", "hi")).Reply?.Refusal);
-        Assert.NotNull(Take(2, 1, new RoomCommand.Join("ann")).Stored);
+        Assert.Equal(RoomRefusal.NotInRoom, Take(1, 0, new SayCommand("ann", "hi")).Reply?.Refusal);
+        Assert.NotNull(Take(2, 1, new JoinCommand("ann")).Stored);
     }
 
     [Fact]
     public void A_command_that_was_overtaken_is_not_executed_any_more_unless_it_has_no_order()
     {
-        Take(1, 0, new RoomCommand.Say("ann", "refused"));
-        Take(2, 1, new RoomCommand.Join("ann"));
-        Assert.Equal(HostFailure.TooOld, Take(1, 0, new RoomCommand.Say("ann", "late")).Failure?.Kind);
-        Assert.NotNull(Take(1, IChatHost.Unordered, new RoomCommand.Say("ann", "late")).Stored);
+        Take(1, 0, new SayCommand("ann", "refused"));
+        Take(2, 1, new JoinCommand("ann"));
+        Assert.Equal(HostFailure.TooOld, Take(1, 0, new SayCommand("ann", "late")).Failure?.Kind);
+        Assert.NotNull(Take(1, IRoomHost.Unordered, new SayCommand("ann", "late")).Stored);
     }
 
     [Fact]
     public void Whatever_rests_on_who_is_in_the_room_is_not_sure()
     {
-        Assert.False(Take(1, 0, new RoomCommand.Say("ann", "hi")).IsSure);
-        Assert.False(Take(2, 0, new RoomCommand.Leave("ann")).IsSure);
-        Take(3, 0, new RoomCommand.Join("ann"));
-        Assert.False(Take(4, 0, new RoomCommand.Create("ann")).IsSure);
-        Assert.False(Take(3, 0, new RoomCommand.Join("ann")).IsSure); // It opens the stream to her.
-        Take(5, 0, new RoomCommand.Say("ann", "hi"));
-        Assert.True(Take(5, 0, new RoomCommand.Say("ann", "hi")).IsSure);
-        Assert.True(Take(6, 0, new RoomCommand.Say("ann", new string('x', ChatRoom.TextCharactersMax + 1))).IsSure);
+        Assert.False(Take(1, 0, new SayCommand("ann", "hi")).IsSure);
+        Assert.False(Take(2, 0, new LeaveCommand("ann")).IsSure);
+        Take(3, 0, new JoinCommand("ann"));
+        Assert.False(Take(4, 0, new CreateCommand("ann")).IsSure);
+        Assert.False(Take(3, 0, new JoinCommand("ann")).IsSure); // It opens the stream to her.
+        Take(5, 0, new SayCommand("ann", "hi"));
+        Assert.True(Take(5, 0, new SayCommand("ann", "hi")).IsSure);
+        Assert.True(Take(6, 0, new SayCommand("ann", new string('x', ChatRoom.TextCharactersMax + 1))).IsSure);
     }
 
     [Fact]
     public void A_missing_event_is_told()
     {
-        _room.Replay(new StoredEvent(new RoomEvent.Created("ann"), 0, default, 1), 1);
-        Assert.Throws<InvalidDataException>(() => _room.Replay(new StoredEvent(new RoomEvent.Said("ann", "hi"), 0, default, 1), 3));
+        _room.Replay(new StoredEvent(new CreatedEvent("ann"), 0, default, 1), 1);
+        Assert.Throws<InvalidDataException>(() => _room.Replay(new StoredEvent(new SaidEvent("ann", "hi"), 0, default, 1), 3));
     }
 
     /// <summary>Random commands of few clients, some sent again; each time the room is saved or only replayed at another place.</summary>
@@ -83,23 +82,23 @@ public class RoomMemoryTests
                 ? calls[random.Next(Math.Max(0, calls.Count - 300), calls.Count)]
                 : (Id: new CommandId(new ClientId((UInt128)random.Next(1, 4)), i + 1), Command: (RoomCommand)(random.Next(6) switch
                 {
-                    0 => new RoomCommand.Join(user),
-                    1 => new RoomCommand.Leave(user),
-                    _ => new RoomCommand.Say(user, "hi"),
+                    0 => new JoinCommand(user),
+                    1 => new LeaveCommand(user),
+                    _ => new SayCommand(user, "hi"),
                 }));
             calls.Add(call);
-            if (_room.Take(call.Command, call.Id, IChatHost.Unordered, i).Stored is { } stored) events.Add(stored);
+            if (_room.Take(call.Command, call.Id, IRoomHost.Unordered, i).Stored is { } stored) events.Add(stored);
             if (random.Next(1_000) == 0) snapshot = (_room.Head, _room.Save(i));
         }
 
-        var copy = new RoomMemory();
+        var copy = new RoomMemory(new ChatRoom());
         if (snapshot.Content is not null) copy.Restore(snapshot.Content, snapshot.Seq);
         for (var seq = snapshot.Seq + 1; seq <= events.Count; seq++) copy.Replay(events[(int)seq - 1], seq);
 
         Assert.Equal(_room.Head, copy.Head);
         foreach (var user in users) Assert.Equal(_room.Standing(user), copy.Standing(user));
         foreach (var (id, _) in calls.Where(c => events.Exists(e => e.Command == c.Id)).TakeLast(200))
-            Assert.Equal(_room.Take(new RoomCommand.Say("ann", "again"), id, IChatHost.Unordered, 3_000), copy.Take(new RoomCommand.Say("ann", "again"), id, IChatHost.Unordered, 3_000));
+            Assert.Equal(_room.Take(new SayCommand("ann", "again"), id, IRoomHost.Unordered, 3_000), copy.Take(new SayCommand("ann", "again"), id, IRoomHost.Unordered, 3_000));
     }
 
     private RoomTurn Take(long sequence, long after, RoomCommand command) => _room.Take(command, new CommandId(Client, sequence), after, 0);

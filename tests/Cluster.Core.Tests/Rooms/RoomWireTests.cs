@@ -1,5 +1,4 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
 using ActorCluster.Persistence;
@@ -19,22 +18,22 @@ public class RoomWireTests
 
     private static readonly Dictionary<string, (string Bytes, object Value)> s_held = new()
     {
-        ["room.created.v1"] = ("0A03616E6E18FBE4CA91AF3321080706050403020129181716151413121130053801", new StoredEvent(new RoomEvent.Created("ann"), At, Id, 1)),
-        ["room.joined.v1"] = ("0A03626F6218FBE4CA91AF3321080706050403020129181716151413121130053802", new StoredEvent(new RoomEvent.Joined("bob"), At, Id, 2)),
-        ["room.left.v1"] = ("0A03626F6218FBE4CA91AF333800", new StoredEvent(new RoomEvent.Left("bob"), At, default, 0)),
-        ["room.message.v1"] = ("0A03616E6E120368C3A918FBE4CA91AF332108070605040302012918171615141312113005", new StoredEvent(new RoomEvent.Said("ann", "hé"), At, Id, null)),
+        ["room.created.v1"] = ("0A03616E6E18FBE4CA91AF3321080706050403020129181716151413121130053801", new StoredEvent(new CreatedEvent("ann"), At, Id, 1)),
+        ["room.joined.v1"] = ("0A03626F6218FBE4CA91AF3321080706050403020129181716151413121130053802", new StoredEvent(new JoinedEvent("bob"), At, Id, 2)),
+        ["room.left.v1"] = ("0A03626F6218FBE4CA91AF333800", new StoredEvent(new LeftEvent("bob"), At, default, 0)),
+        ["room.message.v1"] = ("0A03616E6E120368C3A918FBE4CA91AF332108070605040302012918171615141312113005", new StoredEvent(new SaidEvent("ann", "hé"), At, Id, null)),
         ["conference.scheduled.v1"] = ("0A03616E6E18FBE4CA91AF3338004A0F08FBE4CA91AF33100C180120012814", new StoredEvent(new ConferenceEvent.Scheduled("ann", s_plan), At, default, 0)),
         ["conference.waits.v1"] = ("0A03626F6218FBE4CA91AF333801", new StoredEvent(new ConferenceEvent.Waits("bob"), At, default, 1)),
         ["conference.did.v1"] = ("0A03616E6E18FBE4CA91AF3338015209080C1203616E6E1805", new StoredEvent(new ConferenceEvent.Did("ann", ConferenceAct.Send, "ann", MediaKinds.Audio | MediaKinds.Screen), At, default, 1)),
         ["conference.placed.v1"] = ("18FBE4CA91AF3338005A160A056E6F64653110071A0B69742068617320726F6F6D", new StoredEvent(new ConferenceEvent.Placed(new MediaPlace("node1", 7, "it has room")), At, default, 0)),
-        ["room.managed.v1"] = ("0A03616E6E18FBE4CA91AF333801B00102BA0103626F62", new StoredEvent(new RoomEvent.Managed("ann", RoomAct.Ban, "bob", ""), At, default, 1)),
-        ["room.edited.v1"] = ("0A03616E6E18FBE4CA91AF333801880103", new StoredEvent(new RoomEvent.Edited("ann", 3, null), At, default, 1)),
-        ["room.deleted.v1"] = ("0A03616E6E18FBE4CA91AF333801880103", new StoredEvent(new RoomEvent.Deleted("ann", 3), At, default, 1)),
-        ["room.reacted.v1"] = ("0A03616E6E12017818FBE4CA91AF333801880103900101", new StoredEvent(new RoomEvent.Reacted("ann", 3, "x", IsOff: true), At, default, 1)),
+        ["room.managed.v1"] = ("0A03616E6E18FBE4CA91AF333801B00102BA0103626F62", new StoredEvent(new ManagedEvent("ann", RoomAct.Ban, "bob", ""), At, default, 1)),
+        ["room.edited.v1"] = ("0A03616E6E18FBE4CA91AF333801880103", new StoredEvent(new EditedEvent("ann", 3, null), At, default, 1)),
+        ["room.deleted.v1"] = ("0A03616E6E18FBE4CA91AF333801880103", new StoredEvent(new DeletedEvent("ann", 3), At, default, 1)),
+        ["room.reacted.v1"] = ("0A03616E6E12017818FBE4CA91AF333801880103900101", new StoredEvent(new ReactedEvent("ann", 3, "x", IsOff: true), At, default, 1)),
         ["room.typing.v1"] = ("0A0472616B751203616E6E", new RoomTyping("raku", "ann")),
         ["room.snapshot.v1"] = ("0A070A03616E6E10010A070A03626F6210021203616E6E1A27090807060504030201111817161514131211180420FBE4CA91AF332A020506320201023A020102", new RoomSnapshot("ann", [new RoomMember("ann", 1), new RoomMember("bob", 2)], [new ClientCommands(Id.Client, 4, At, [new ExecutedCommand(5, 1, 1), new ExecutedCommand(6, 2, 2)])])),
-        ["room.call.v1"] = ("0A0472616B75100918032203616E6E2A02686931080706050403020139181716151413121140054801", new RoomCall("raku", 9, new RoomCommand.Say("ann", "hi"), Id, IChatHost.Unordered)),
-        ["room.calls.v1"] = ("0A290A0472616B75100918032203616E6E2A02686931080706050403020139181716151413121140054801", new RoomCallBundle([new RoomCall("raku", 9, new RoomCommand.Say("ann", "hi"), Id, IChatHost.Unordered)])),
+        ["room.call.v1"] = ("0A0472616B75100918032203616E6E2A02686931080706050403020139181716151413121140054801", new RoomCall("raku", 9, new SayCommand("ann", "hi"), Id, IRoomHost.Unordered)),
+        ["room.calls.v1"] = ("0A290A0472616B75100918032203616E6E2A02686931080706050403020139181716151413121140054801", new RoomCallBundle([new RoomCall("raku", 9, new SayCommand("ann", "hi"), Id, IRoomHost.Unordered)])),
         ["room.question.v1"] = ("0A0472616B7510091A03616E6E", new RoomQuestion("raku", 9, "ann")),
         ["room.listen.v1"] = ("0A0472616B751001", new RoomListen("raku", Stop: true)),
         ["room.listening.v1"] = ("0A0472616B75100C1803", new RoomListening("raku", 12, 3)),
@@ -44,7 +43,7 @@ public class RoomWireTests
             new RoomAnswer(2, null, new RoomStanding(1, 12, 3)),
             new RoomAnswer(3, null, null, new RoomFailure(HostFailure.Busy, "full")),
         ])),
-        ["room.news.v1"] = ("0A0472616B75100C1A250A0F726F6F6D2E6D6573736167652E763112120A03616E6E1202686918FBE4CA91AF3338031A1E0A0C726F6F6D2E6C6566742E7631120E0A03616E6E18FBE4CA91AF333802", new RoomNews("raku", [new RoomItem(12, new RoomEvent.Said("ann", "hi"), At) { MembersAfter = 3 }, new RoomItem(13, new RoomEvent.Left("ann"), At) { MembersAfter = 2 }])),
+        ["room.news.v1"] = ("0A0472616B75100C1A250A0F726F6F6D2E6D6573736167652E763112120A03616E6E1202686918FBE4CA91AF3338031A1E0A0C726F6F6D2E6C6566742E7631120E0A03616E6E18FBE4CA91AF333802", new RoomNews("raku", [new RoomItem(12, new SaidEvent("ann", "hi"), At) { MembersAfter = 3 }, new RoomItem(13, new LeftEvent("ann"), At) { MembersAfter = 2 }])),
         ["media.call.v1"] = ("0A077374616E6475701203616E6E2203763D302A0200014803", new MediaCall("standup", "ann", 3, new MediaRequest.Publish("v=0", [MediaKind.Audio, MediaKind.Camera]))),
         ["media.reply.v1"] = ("0A03763D3010011A0C0A013012070A03626F62100220012A026E6F", new MediaReply("v=0") { IsNew = true, Sections = [new MediaSection("0", new MediaStream("bob", MediaKind.Screen))], Failure = MediaFailure.Refused, Text = "no" }),
         ["media.leaves.v1"] = ("0A077374616E64757010071801", new MediaLeaves("standup", 7, IsLost: true)),
@@ -66,27 +65,27 @@ public class RoomWireTests
     [Fact]
     public void What_is_asked_of_a_conference_and_what_it_knows_survive_the_way()
     {
-        RoomCommand[] commands = [new RoomCommand.Join("ann") { IsAttended = true }, new ConferenceCommand.Schedule("ann", s_plan), new ConferenceCommand.Do("ann", ConferenceAct.Mute, "bob")];
+        RoomCommand[] commands = [new JoinCommand("ann") { IsAttended = true }, new ConferenceCommand.Schedule("ann", s_plan), new ConferenceCommand.Do("ann", ConferenceAct.Mute, "bob")];
         foreach (var command in commands) Same(new RoomCall(ConferenceKey.Of("standup"), 1, command, Id, 0));
         var state = new ConferenceState("ann", s_plan, IsStarted: true, IsLocked: true, HasEnded: true, [new Person("ann", PersonStanding.Here, 3, true, true, true, MediaKinds.Camera, true), new Person("bob", PersonStanding.Waiting, 4)], new MediaPlace("node1", 7, "it has room")) { IsPinned = true };
         Same(new RoomSnapshot("ann", [], [], state));
-        Same(new RoomQuestion("x", 1, "ann", WithConference: true));
+        Same(new RoomQuestion("x", 1, "ann", WithState: true));
         Same(new RoomListen("x") { Attending = ["ann", "bob"] });
         Same(new RoomAnswers([new RoomAnswer(1, null, new RoomStanding(1, 2, 3, state))]));
-        Same(new StoredEvent(new RoomEvent.Joined("ann") { IsAttended = true }, At, Id, 1));
+        Same(new StoredEvent(new JoinedEvent("ann") { IsAttended = true }, At, Id, 1));
     }
 
     [Fact]
     public void What_rooms_know_of_rights_and_changes_survives_the_way()
     {
-        var said = new RoomEvent.Said("ann", "hi") { Reply = 3, EditedBy = 9, Reactions = [new Reaction("👍", ["bob", "eve"])], Files = [new RoomFile("1f", "é.png", "image/png", 7)] };
-        RoomEvent[] events = [new RoomEvent.Created("ann") { IsOwned = true, Title = "Budget", Topic = "2027" }, said, said with { Text = "", IsDeleted = true, Reactions = [] }];
+        var said = new SaidEvent("ann", "hi") { Reply = 3, EditedBy = 9, Reactions = [new Reaction("👍", ["bob", "eve"])], Files = [new RoomFile("1f", "é.png", "image/png", 7)] };
+        RoomEvent[] events = [new CreatedEvent("ann") { IsOwned = true, Title = "Budget", Topic = "2027" }, said, said with { Text = "", IsDeleted = true, Reactions = [] }];
         foreach (var happened in events) Same(new StoredEvent(happened, At, Id, 1) { Messages = 7, Mark = 5 });
-        Same(new RoomNews("raku", [new RoomItem(12, new RoomEvent.Edited("ann", 3, ""), At) { MembersAfter = 3 }]));
+        Same(new RoomNews("raku", [new RoomItem(12, new EditedEvent("ann", 3, ""), At) { MembersAfter = 3 }]));
         RoomCommand[] commands =
         [
-            new RoomCommand.Create("ann") { IsAdmin = true, Title = "Budget", Topic = "2027" }, new RoomCommand.Say("ann", "hi") { Reply = 3, Files = ["1f"] }, new RoomCommand.Manage("ann", RoomAct.Topic, "", "2027"),
-            new RoomCommand.Edit("ann", 3, "ho"), new RoomCommand.Delete("ann", 3), new RoomCommand.React("ann", 3, "👍", IsOff: true),
+            new CreateCommand("ann") { IsAdmin = true, Title = "Budget", Topic = "2027" }, new SayCommand("ann", "hi") { Reply = 3, Files = ["1f"] }, new ManageCommand("ann", RoomAct.Topic, "", "2027"),
+            new EditCommand("ann", 3, "ho"), new DeleteCommand("ann", 3), new ReactCommand("ann", 3, "👍", IsOff: true),
         ];
         foreach (var command in commands) Same(new RoomCall("raku", 1, command, Id, 0));
         Same(new RoomSnapshot("ann", [new RoomMember("ann", 1, RoomRole.Owner), new RoomMember("bob", 2, RoomRole.Guest)], [new ClientCommands(Id.Client, 4, At, [new ExecutedCommand(5, 1, 1, 77)])])
@@ -101,7 +100,7 @@ public class RoomWireTests
     public void The_new_text_of_a_message_stands_in_no_second_row()
     {
         var type = s_types.Single(t => t.Type == typeof(StoredEvent));
-        Assert.Null(((RoomEvent.Edited)((StoredEvent)type.Read("room.edited.v1", type.Write(new StoredEvent(new RoomEvent.Edited("ann", 3, "secret"), At, Id, 1)))).Event).Text);
+        Assert.Null(((EditedEvent)((StoredEvent)type.Read("room.edited.v1", type.Write(new StoredEvent(new EditedEvent("ann", 3, "secret"), At, Id, 1)))).Event).Text);
     }
 
     [Fact]
@@ -115,7 +114,7 @@ public class RoomWireTests
     public void A_row_of_the_former_engine_is_read_without_what_it_lacks()
     {
         var read = RoomWire.ReadEvent("room.message.v1", Convert.FromHexString("0A03616E6E1202686918FB8CB996AF33"));
-        Assert.Equal(new StoredEvent(new RoomEvent.Said("ann", "hi"), 1_765_010_196_091, default, null), read);
+        Assert.Equal(new StoredEvent(new SaidEvent("ann", "hi"), 1_765_010_196_091, default, null), read);
     }
 
     private static void Same(object value)

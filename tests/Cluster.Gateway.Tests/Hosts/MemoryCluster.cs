@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using ActorCluster.Commands;
+using ActorCluster.Membership;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using ActorCluster.Commands;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;

@@ -3,6 +3,7 @@ using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 
@@ -63,8 +64,8 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
     public Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after) =>
         FailureOf(HasRooms) is { } failure ? Task.FromException<RoomReply>(failure) : cluster.Room(room).Execute(command, id, after);
 
-    public Task<RoomStanding> StandingAsync(string room, string user, bool withConference = false) =>
-        FailureOf(HasRooms) is { } failure ? Task.FromException<RoomStanding>(failure) : Task.FromResult(cluster.Room(room).StandingOf(user, withConference));
+    public Task<RoomStanding> StandingAsync(string room, string user, bool withState = false) =>
+        FailureOf(HasRooms) is { } failure ? Task.FromException<RoomStanding>(failure) : Task.FromResult(cluster.Room(room).StandingOf(user, withState));
 
     public void Follow(string room, IRoomListener listener)
     {

@@ -30,8 +30,8 @@ internal sealed class MemoryLists
         {
             Read = e.Value.Read,
             Head = journalOf(e.Key.Room)[^1].Seq,
-            Unread = journalOf(e.Key.Room).Count(i => i.Seq > e.Value.Read && i.Event is RoomEvent.Said),
-            Title = journalOf(e.Key.Room).Select(i => i.Event).OfType<RoomEvent.Created>().FirstOrDefault()?.Title ?? "",
+            Unread = journalOf(e.Key.Room).Count(i => i.Seq > e.Value.Read && i.Event is SaidEvent),
+            Title = journalOf(e.Key.Room).Select(i => i.Event).OfType<CreatedEvent>().FirstOrDefault()?.Title ?? "",
         }),
     ];
 

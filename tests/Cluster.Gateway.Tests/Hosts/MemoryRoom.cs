@@ -1,6 +1,5 @@
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 
@@ -61,9 +60,9 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
             while (!cluster.IsHeldUp && _uncommitted.TryDequeue(out var next)) next();
     }
 
-    public RoomStanding StandingOf(string user, bool withConference)
+    public RoomStanding StandingOf(string user, bool withState)
     {
-        lock (_lock) return new RoomStanding(_room.JoinedSeq(user), Head, _members, withConference ? _room.StateFor(user) : null) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
+        lock (_lock) return new RoomStanding(_room.JoinedSeq(user), Head, _members, withState ? _room.StateFor(user) : null) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
     }
 
     public void Follow(IRoomListener listener)
@@ -109,7 +108,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
     /// <summary>Messages with a text, the newest first.</summary>
     public IReadOnlyList<RoomItem> Find(string text)
     {
-        lock (_lock) return [.. _journal.Where(i => i.Event is RoomEvent.Said said && said.Text.Contains(text, StringComparison.OrdinalIgnoreCase)).Reverse()];
+        lock (_lock) return [.. _journal.Where(i => i.Event is SaidEvent said && said.Text.Contains(text, StringComparison.OrdinalIgnoreCase)).Reverse()];
     }
 
     /// <summary>Drops all items but the newest ones, as a retention does.</summary>
@@ -131,8 +130,8 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         if (client.IsForgotten(id.Sequence)) return TooOld;
         if (after > 0 && !client.HasHandled(after))
             return () => answer.SetException(new HostException(HostFailure.OutOfOrder, $"Room {name} has not seen the client's command {after}, which must come first; send it again, then this one."));
-        if (command is RoomCommand.Change change) command = change with { Original = _journal.Find(i => i.Seq == change.Of)?.Event as RoomEvent.Said };
-        if (command is RoomCommand.Say { Files.Count: > 0 } say) command = say with { Found = cluster.Files.Waiting(name, say.User, say.Files) };
+        if (command is ChangeCommand change) command = change with { Original = _journal.Find(i => i.Seq == change.Of)?.Event as SaidEvent };
+        if (command is SayCommand { Files.Count: > 0 } say) command = say with { Found = cluster.Files.Waiting(name, say.User, say.Files) };
         var decision = _room.Decide(command, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         if (decision.Event is null)
         {
@@ -140,7 +139,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
             var refusal = new RoomReply(decision.Refusal, decision.KnownSeq, _room.Members) { Head = _decided, ReadsFrom = _room.ReadsFrom(command.User) };
             return () => answer.SetResult(refusal);
         }
-        if (client.HasHandled(id.Sequence) && after != IChatHost.Unordered) return TooOld; // A later one took effect: now it would turn their order round.
+        if (client.HasHandled(id.Sequence) && after != IRoomHost.Unordered) return TooOld; // A later one took effect: now it would turn their order round.
         var item = new RoomItem(++_decided, decision.Event, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         var changes = _room.Apply(item.Event, item.Seq);
         var reply = new RoomReply(decision.Refusal, decision.Refusal == RoomRefusal.None
@@ -151,9 +150,9 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         return () =>
         {
             _journal.Add(item);
-            if (item.Event is RoomEvent.Changed changed && _journal.FindIndex(i => i.Seq == changed.Of) is >= 0 and var at) _journal[at] = _journal[at] with { Event = changed.Apply((RoomEvent.Said)_journal[at].Event, item.Seq), Encoded = null };
-            if (item.Event is RoomEvent.Said said) cluster.Files.Said(item.Seq, said.Files);
-            if (item.Event is RoomEvent.Deleted deleted) cluster.Files.Deleted(name, deleted.Of);
+            if (item.Event is ChangedEvent changed && _journal.FindIndex(i => i.Seq == changed.Of) is >= 0 and var at) _journal[at] = _journal[at] with { Event = changed.Apply((SaidEvent)_journal[at].Event, item.Seq), Encoded = null };
+            if (item.Event is SaidEvent said) cluster.Files.Said(item.Seq, said.Files);
+            if (item.Event is DeletedEvent deleted) cluster.Files.Deleted(name, deleted.Of);
             foreach (var change in changes) cluster.Lists.Note(name, change, item.Event.User);
             _members = reply.Members;
             answer.SetResult(reply);

@@ -1,4 +1,3 @@
-using ActorCluster.Commands;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using ActorCluster.Commands;
+using ActorCluster.Membership;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests;
@@ -14,7 +14,7 @@ public class ServerFramesTests
     [MemberData(nameof(Texts))]
     public void Whatever_people_write_comes_back_from_an_items_frame_unchanged(string text)
     {
-        var item = new RoomItem(7, new RoomEvent.Said("u" + text, text), 1234);
+        var item = new RoomItem(7, new SaidEvent("u" + text, text), 1234);
         byte[] frame = [.. ServerFrames.ItemsPrefix("r" + text), .. ServerFrames.Item(item), .. "]}"u8];
         var read = JsonNode.Parse(frame)!;
         Assert.Equal(("items", "r" + text), ((string)read["op"]!, (string)read["room"]!));

@@ -42,8 +42,8 @@ public class LeaveTests(SharedNode shared)
         await using var node = await TestNode.StartAsync();
         // Not by a connection: this node would remember what that one was shown.
         var room = node.Cluster.Room("r");
-        await room.Execute(new RoomCommand.Join("ada"), new CommandId(new ClientId(1), 1), 0);
-        await room.Execute(new RoomCommand.Say("ada", "hi"), new CommandId(new ClientId(1), 2), 1);
+        await room.Execute(new JoinCommand("ada"), new CommandId(new ClientId(1), 1), 0);
+        await room.Execute(new SayCommand("ada", "hi"), new CommandId(new ClientId(1), 2), 1);
         node.Cluster.Unreadable = "a newer release wrote it";
         await using var client = await RawClient.GreetAsync(node.Url, "ada", """{"op":"hello","v":1,"rooms":[{"room":"r","after":1}]}""");
         var left = await client.AskAsync(3, "\"cmd\":\"leave\",\"room\":\"r\"");

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorCluster.Commands;
 using ActorCluster.Gateway.Tests.Hosts;
 using ActorCluster.Rooms;
 
@@ -74,7 +73,7 @@ public sealed class RoomRelayTests : IDisposable
         Assert.NotSame(first.Relay, new Follower(_relays).Relay);
     }
 
-    private Task SayAsync() => Room.Execute(_said++ == 0 ? new RoomCommand.Join("ada") : new RoomCommand.Say("ada", "hi"), new CommandId(Client, _said), IChatHost.Unordered);
+    private Task SayAsync() => Room.Execute(_said++ == 0 ? new JoinCommand("ada") : new SayCommand("ada", "hi"), new CommandId(Client, _said), IRoomHost.Unordered);
 
     private sealed class Follower : IRoomFollower
     {

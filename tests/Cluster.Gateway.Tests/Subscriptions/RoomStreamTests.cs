@@ -158,12 +158,12 @@ public class RoomStreamTests
         var user = $"u{seq}";
         RoomEvent happened = random.Next(3) switch
         {
-            0 => new RoomEvent.Joined(user),
-            1 when members[^1] > 0 => new RoomEvent.Left(user),
-            _ => new RoomEvent.Said(user, $"text {seq}"),
+            0 => new JoinedEvent(user),
+            1 when members[^1] > 0 => new LeftEvent(user),
+            _ => new SaidEvent(user, $"text {seq}"),
         };
         journal.Add(new RoomItem(seq, happened, seq));
-        members.Add(members[^1] + (happened is RoomEvent.Joined ? 1 : happened is RoomEvent.Left ? -1 : 0));
+        members.Add(members[^1] + (happened is JoinedEvent ? 1 : happened is LeftEvent ? -1 : 0));
     }
 
     private static RoomItem Copy(RoomItem item) => new(item.Seq, item.Event, item.AtUnixMs);
@@ -171,7 +171,7 @@ public class RoomStreamTests
     private static List<RoomItem> Items(long from, long to)
     {
         var items = new List<RoomItem>();
-        for (var seq = from; seq <= to; seq++) items.Add(new RoomItem(seq, new RoomEvent.Said("ada", $"{seq}"), seq));
+        for (var seq = from; seq <= to; seq++) items.Add(new RoomItem(seq, new SaidEvent("ada", $"{seq}"), seq));
         return items;
     }
 

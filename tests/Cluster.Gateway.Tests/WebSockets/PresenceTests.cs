@@ -43,7 +43,7 @@ public class PresenceTests(SharedNode shared)
         foreach (var user in users.Skip(40)) await user.UntilSeenAsync(_room, seq);
         var journal = shared.JournalOf(_room);
         watcher.SawTheJournal(_room, 1, journal);
-        foreach (var user in users) user.SawTheJournal(_room, journal.First(j => j.Event is RoomEvent.Joined joined && joined.User == user.Name).Seq, journal);
+        foreach (var user in users) user.SawTheJournal(_room, journal.First(j => j.Event is JoinedEvent joined && joined.User == user.Name).Seq, journal);
         var items = watcher.ItemsOf(_room);
         Assert.Contains(items, i => i.Kind == RoomItemKind.Digest);
         Assert.True(items.Count < crowd, $"Expected a digest in place of most of {crowd + 40} joins and leaves; found {items.Count} items.");

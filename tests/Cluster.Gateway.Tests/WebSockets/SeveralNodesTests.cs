@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using ActorCluster.Commands;
 using ActorCluster.Gateway.Tests.Hosts;
+using ActorCluster.Membership;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests;
@@ -62,7 +62,7 @@ public class SeveralNodesTests
             Assert.Equal(nodes[1 - stopped].Name, user.Client.Node);
             foreach (var room in Rooms)
             {
-                var texts = nodes[0].Cluster.Room(room).Journal.Select(j => j.Event).OfType<RoomEvent.Said>().Where(s => s.User == user.Name).Select(s => s.Text);
+                var texts = nodes[0].Cluster.Room(room).Journal.Select(j => j.Event).OfType<SaidEvent>().Where(s => s.User == user.Name).Select(s => s.Text);
                 Assert.Equal(Enumerable.Range(0, count).Select(i => $"{user.Name} {room} {i}"), texts);
             }
             await user.DisposeAsync();

@@ -62,7 +62,7 @@ internal sealed class Attendees : IAsyncDisposable
             while (row.Read())
             {
                 var stored = RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).Event;
-                rows.Add(row.GetInt64(0), (stored.User, (stored as RoomEvent.Said)?.Text ?? ""));
+                rows.Add(row.GetInt64(0), (stored.User, (stored as SaidEvent)?.Text ?? ""));
             }
         }
         if (_acknowledged == 0) _findings.Enqueue("nothing was acknowledged");

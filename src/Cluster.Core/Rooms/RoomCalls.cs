@@ -2,12 +2,11 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 
-namespace ActorCluster.Commands;
+namespace ActorCluster.Rooms;
 
 /// <summary>How programs call rooms and follow them, over this node's host.</summary>
-internal sealed class RoomCalls(IChatHost host) : IDisposable
+internal sealed class RoomCalls(IRoomHost host) : IDisposable
 {
     private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMilliseconds(250);
 
@@ -26,20 +25,20 @@ internal sealed class RoomCalls(IChatHost host) : IDisposable
         cancel.ThrowIfCancellationRequested();
         if (once is { } key)
         {
-            var answer = host.ExecuteAsync(room, command, new CommandId(new ClientId(IdOf(key)), 1), IChatHost.Unordered);
+            var answer = host.ExecuteAsync(room, command, new CommandId(new ClientId(IdOf(key)), 1), IRoomHost.Unordered);
             return ForPrograms(await Told(answer, isQuestion: false, cancel).ConfigureAwait(false));
         }
 
         if (!_idle.TryTake(out var last)) last = new CommandId(new ClientId(IdOf(new Guid(RandomNumberGenerator.GetBytes(16)))), 0);
         var id = last with { Sequence = last.Sequence + 1 };
-        var reply = await Told(host.ExecuteAsync(room, command, id, IChatHost.Unordered), isQuestion: false, cancel).ConfigureAwait(false);
+        var reply = await Told(host.ExecuteAsync(room, command, id, IRoomHost.Unordered), isQuestion: false, cancel).ConfigureAwait(false);
         _idle.Add(id); // Not after a failure: its command may still be on its way.
         return ForPrograms(reply);
     }
 
-    /// <inheritdoc cref="IChatHost.StandingAsync" path="/summary" />
+    /// <inheritdoc cref="IRoomHost.StandingAsync" path="/summary" />
     /// <exception cref="ChatRoomException">There was no answer.</exception>
-    public Task<RoomStanding> StandingAsync(string room, string user, bool withConference, CancellationToken cancel) => Told(host.StandingAsync(room, user, withConference), isQuestion: true, cancel);
+    public Task<RoomStanding> StandingAsync(string room, string user, bool withState, CancellationToken cancel) => Told(host.StandingAsync(room, user, withState), isQuestion: true, cancel);
 
     /// <summary>A page of a room's history.</summary>
     /// <exception cref="ChatRoomException">The store does not answer.</exception>

@@ -1,0 +1,11 @@
+namespace ActorCluster.Commands;
+
+/// <summary>The gateway, as the node sees it. Awaited before shards move, so that every client is told where to go.</summary>
+internal interface IChatFront
+{
+    /// <summary>Sends every client elsewhere; takes no new ones.</summary>
+    Task StopAsync(string reason);
+
+    /// <summary>Closes a user's connections, or those of one session, and returns how many there were.</summary>
+    int Disconnect(string user, string? session);
+}

@@ -1,0 +1,26 @@
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>A command about an earlier message of a chat room. The room's actor looks the message up before the rules decide.</summary>
+/// <param name="User">The user who acts.</param>
+/// <param name="Of">The message's sequence number.</param>
+internal abstract record ChangeCommand(string User, long Of) : RoomCommand(User)
+{
+    /// <summary>The message as it reads now; null if there is none.</summary>
+    public SaidEvent? Original { get; init; }
+
+    public override Rejection? Validate(RoomKind kind) =>
+        kind == RoomKind.Conference ? Rejection.Invalid("room", "Messages of a conference cannot be changed or pinned.") : null;
+}
+
+/// <summary>An earlier message reads differently from here on. Its row is rewritten in the same commit.</summary>
+/// <param name="User">The user who changed it.</param>
+/// <param name="Of">The message's sequence number.</param>
+internal abstract record ChangedEvent(string User, long Of) : RoomEvent(User)
+{
+    /// <summary>Returns the message after the change. Applying it twice changes nothing more.</summary>
+    /// <param name="message">The message before the change.</param>
+    /// <param name="seq">The sequence number of this event.</param>
+    public abstract SaidEvent Apply(SaidEvent message, long seq);
+}

@@ -1,0 +1,30 @@
+using ActorCluster.ChatRooms;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Rooms.DeleteCodec>]
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Deletes the user's own message, or as a moderator anybody's.</summary>
+internal sealed record DeleteCommand(string User, long Of) : ChangeCommand(User, Of)
+{
+    public override uint Mark => MarkOf("delete", number: Of);
+}
+
+/// <summary>A message's text, reactions and files are gone.</summary>
+internal sealed record DeletedEvent(string User, long Of) : ChangedEvent(User, Of)
+{
+    public override string Kind => "deleted";
+
+    public override SaidEvent Apply(SaidEvent message, long seq) => message with { Text = "", IsDeleted = true, Reactions = [], Files = [] };
+
+    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Deleted, Of = Of };
+}
+
+internal sealed class DeleteCodec : IRoomCodec
+{
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<DeleteCommand>(8, "Delete", delete => new() { Of = delete.Of }, wire => new(wire.User, wire.Of));
+        codecs.Event<DeletedEvent>(RoomWire.Deleted, deleted => new() { Of = deleted.Of }, wire => new(wire.User, wire.Of));
+    }
+}

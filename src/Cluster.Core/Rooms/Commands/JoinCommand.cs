@@ -1,0 +1,42 @@
+using ActorCluster.ChatRooms;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Rooms.JoinCodec>]
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Makes the user a member. A public room that does not exist is created.</summary>
+internal sealed record JoinCommand(string User) : RoomCommand(User)
+{
+    /// <summary>The user comes over a connection. A conference removes them once they have none; a chat room does not.</summary>
+    public bool IsAttended { get; init; }
+
+    public override uint Mark => MarkOf("join");
+
+    public override CommandIntent? Intent => CommandIntent.Join;
+}
+
+/// <summary>The user is a member from here on.</summary>
+internal sealed record JoinedEvent(string User) : RoomEvent(User)
+{
+    /// <inheritdoc cref="JoinCommand.IsAttended" />
+    public bool IsAttended { get; init; }
+
+    public override string Kind => "joined";
+
+    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Joined };
+}
+
+internal sealed class JoinCodec : IRoomCodec
+{
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<JoinCommand>(
+            1, "Join",
+            join => new() { Attended = join.IsAttended },
+            wire => new(wire.User) { IsAttended = wire.Attended });
+        codecs.Event<JoinedEvent>(
+            "room.joined.v1",
+            joined => new() { Attended = joined.IsAttended },
+            wire => new(wire.User) { IsAttended = wire.Attended });
+    }
+}

@@ -1,0 +1,30 @@
+using ActorCluster.ChatRooms;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Rooms.LeaveCodec>]
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Ends a membership, or declines an invitation.</summary>
+internal sealed record LeaveCommand(string User) : RoomCommand(User)
+{
+    public override uint Mark => MarkOf("leave");
+}
+
+/// <summary>The user is no member any more.</summary>
+internal sealed record LeftEvent(string User) : RoomEvent(User)
+{
+    public override string Kind => "left";
+
+    public override bool EndsMembershipOf(string user) => user == User;
+
+    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Left };
+}
+
+internal sealed class LeaveCodec : IRoomCodec
+{
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<LeaveCommand>(2, "Leave", _ => new(), wire => new(wire.User));
+        codecs.Event<LeftEvent>("room.left.v1", _ => new(), wire => new(wire.User));
+    }
+}

@@ -1,0 +1,63 @@
+using ActorCluster.ChatRooms;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Rooms.ManageCodec>]
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Changes the room, or a user's role or membership in it.</summary>
+/// <param name="User">The user who acts.</param>
+/// <param name="Act">The change.</param>
+/// <param name="Whom">The user whom it concerns; empty if it concerns the room.</param>
+/// <param name="Text">With <see cref="RoomAct.Title"/> and <see cref="RoomAct.Topic"/>.</param>
+internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "", string Text = "") : RoomCommand(User)
+{
+    public override uint Mark => MarkOf("manage", Text, Whom, (long)Act);
+
+    public override int TextLength => Whom.Length + Text.Length;
+
+    public static bool ConcernsTheRoom(RoomAct act) => act is RoomAct.Title or RoomAct.Topic or RoomAct.Close or RoomAct.Open;
+
+    public override Rejection? Validate(RoomKind kind)
+    {
+        if (!Enum.IsDefined(Act)) return Rejection.OutOfRange("act", "There is no such act.");
+        if (Act is RoomAct.Title or RoomAct.Topic) return Rejection.UnlessLine(Text, "text");
+        return ConcernsTheRoom(Act) || ChatNames.IsUser(Whom)
+            ? null
+            : Rejection.Invalid("whom", $"do: {$"{Act}".ToLowerInvariant()} needs whom, a name of 1 to {ChatNames.CharactersMax} characters.");
+    }
+}
+
+/// <summary>The user changed the room, or a user's role or membership in it.</summary>
+internal sealed record ManagedEvent(string User, RoomAct Act, string Whom, string Text) : RoomEvent(User)
+{
+    public override string Kind => "did";
+
+    public override int TextLength => Whom.Length + Text.Length;
+
+    public override bool EndsMembershipOf(string user) => Act is RoomAct.Remove or RoomAct.Ban && user == Whom;
+
+    public override RoomEntry Describe(RoomEntry entry) => entry with { Act = Act, Whom = Whom, Text = Text };
+}
+
+internal sealed class ManageCodec : IRoomCodec
+{
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<ManageCommand>(
+            6, "Manage",
+            manage => new() { Act = (int)manage.Act, Whom = manage.Whom, Text = manage.Text },
+            wire => new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text));
+        codecs.Event<ManagedEvent>("room.managed.v1", Write, wire => new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text));
+    }
+
+    private static Wire.RoomEvent Write(ManagedEvent managed)
+    {
+        var wire = new Wire.RoomEvent { Act = (int)managed.Act, Whom = managed.Whom };
+        if (managed.Text.Length > 0) wire.Text = managed.Text;
+        return wire;
+    }
+
+    /// <exception cref="InvalidDataException">A later release wrote it.</exception>
+    private static RoomAct ActOf(int act) =>
+        Enum.IsDefined((RoomAct)act) ? (RoomAct)act : throw new InvalidDataException($"A room knows no act {act}; update this node.");
+}

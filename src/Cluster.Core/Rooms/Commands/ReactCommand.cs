@@ -1,0 +1,56 @@
+using ActorCluster.ChatRooms;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Rooms.ReactCodec>]
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Adds an emoji to a message, or takes it back.</summary>
+internal sealed record ReactCommand(string User, long Of, string Emoji, bool IsOff = false) : ChangeCommand(User, Of)
+{
+    public override uint Mark => MarkOf(IsOff ? "unreact" : "react", Emoji, number: Of);
+
+    public override int TextLength => Emoji.Length;
+
+    public override CommandIntent? Intent => CommandIntent.Speak;
+
+    public override Rejection? Validate(RoomKind kind) => base.Validate(kind) ?? (ChatNames.IsEmoji(Emoji)
+        ? null
+        : Rejection.Invalid("emoji", $"A reaction is one emoji of 1 to {ChatNames.EmojiMax} UTF-16 code units."));
+}
+
+/// <summary>The user added an emoji to a message, or took it back.</summary>
+internal sealed record ReactedEvent(string User, long Of, string Emoji, bool IsOff) : ChangedEvent(User, Of)
+{
+    public override string Kind => "reacted";
+
+    public override int TextLength => Emoji.Length;
+
+    public override SaidEvent Apply(SaidEvent message, long seq)
+    {
+        var before = message.Reactions.FirstOrDefault(r => r.Emoji == Emoji);
+        if (message.IsDeleted || (before?.Users.Contains(User) ?? false) != IsOff) return message;
+        if (before is null) return message with { Reactions = [.. message.Reactions, new Reaction(Emoji, [User])] };
+        var after = before with { Users = IsOff ? [.. before.Users.Where(u => u != User)] : [.. before.Users, User] };
+        return message with { Reactions = [.. message.Reactions.Select(r => r == before ? after : r).Where(r => r.Users.Count > 0)] };
+    }
+
+    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Reacted, Of = Of, Text = Emoji, IsOff = IsOff };
+}
+
+/// <summary>An emoji under a message, with the users who added it, the earliest first.</summary>
+internal sealed record Reaction(string Emoji, IReadOnlyList<string> Users);
+
+internal sealed class ReactCodec : IRoomCodec
+{
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<ReactCommand>(
+            9, "React",
+            react => new() { Of = react.Of, Text = react.Emoji, Off = react.IsOff },
+            wire => new(wire.User, wire.Of, wire.Text, wire.Off));
+        codecs.Event<ReactedEvent>(
+            "room.reacted.v1",
+            reacted => new() { Of = reacted.Of, Text = reacted.Emoji, Off = reacted.IsOff },
+            wire => new(wire.User, wire.Of, wire.Text, wire.Off));
+    }
+}

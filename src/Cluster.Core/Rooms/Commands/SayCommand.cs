@@ -1,0 +1,93 @@
+using ActorCluster.ChatRooms;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Rooms.SayCodec>]
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Appends a message. The user must be a member.</summary>
+internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
+{
+    /// <summary>The sequence number of the message that it answers; 0 for none.</summary>
+    public long Reply { get; init; }
+
+    /// <summary>The ids of the files that it carries, none twice.</summary>
+    public IReadOnlyList<string> Files { get; init; } = [];
+
+    /// <summary>Those of the files that the user may attach. The room's actor looks them up.</summary>
+    public IReadOnlyList<RoomFile> Found { get; init; } = [];
+
+    public override uint Mark => MarkOf("say", Text, string.Concat(Files), Reply);
+
+    public override int TextLength => Text.Length + (Files.Count == 0 ? 0 : Files.Sum(id => id.Length));
+
+    public override CommandIntent? Intent => CommandIntent.Speak;
+
+    public override Rejection? Validate(RoomKind kind) =>
+        Rejection.UnlessText(Text, "text") ?? (Files.Count == 0 ? null : ValidateFiles(kind));
+
+    private Rejection? ValidateFiles(RoomKind kind)
+    {
+        if (kind == RoomKind.Conference) return Rejection.Invalid("files", "There are no files in a conference.");
+        return Files.Count > RoomFile.PerMessageMax || !Files.All(RoomFile.IsId) || Files.Distinct(StringComparer.Ordinal).Count() < Files.Count
+            ? Rejection.Invalid("files", $"say: files has the ids of {RoomFile.PerMessageMax} files at most, none twice.")
+            : null;
+    }
+}
+
+/// <summary>A message. The journal keeps it as it reads after all changes.</summary>
+internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
+{
+    /// <inheritdoc cref="SayCommand.Reply" />
+    public long Reply { get; init; }
+
+    /// <summary>The sequence number of the event that gave it its text; 0 if it was never edited.</summary>
+    public long EditedBy { get; init; }
+
+    public bool IsDeleted { get; init; }
+
+    /// <summary>By emoji, the earliest first.</summary>
+    public IReadOnlyList<Reaction> Reactions { get; init; } = [];
+
+    /// <summary>In the order in which the sender gave them.</summary>
+    public IReadOnlyList<RoomFile> Files { get; init; } = [];
+
+    public override string Kind => "message";
+
+    public override int TextLength =>
+        Text.Length + (Files.Count == 0 ? 0 : Files.Sum(file => file.Id.Length + file.Name.Length + file.Type.Length));
+
+    public override RoomEntry Describe(RoomEntry entry) =>
+        entry with { Kind = RoomEntryKind.Said, Text = Text, Of = Reply, IsOff = IsDeleted };
+}
+
+internal sealed class SayCodec : IRoomCodec
+{
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<SayCommand>(
+            3, "Say",
+            say => new() { Text = say.Text, Of = say.Reply, Files = { say.Files } },
+            wire => new(wire.User, wire.Text) { Reply = wire.Of, Files = wire.Files.Count == 0 ? [] : [.. wire.Files] });
+        codecs.Event<SaidEvent>(RoomWire.Message, Write, Read);
+    }
+
+    private static Wire.RoomEvent Write(SaidEvent said)
+    {
+        var wire = new Wire.RoomEvent { Of = said.Reply, EditedBy = said.EditedBy, Deleted = said.IsDeleted };
+        if (said.Text.Length > 0) wire.Text = said.Text;
+        foreach (var (emoji, users) in said.Reactions)
+            wire.Reactions.Add(new Wire.RoomEvent.Types.Reaction { Emoji = emoji, Users = { users } });
+        foreach (var (id, name, type, bytes) in said.Files)
+            wire.Files.Add(new Wire.RoomEvent.Types.File { Id = id, Name = name, Type = type, Bytes = bytes });
+        return wire;
+    }
+
+    private static SaidEvent Read(Wire.RoomEvent wire) => new(wire.User, wire.Text)
+    {
+        Reply = wire.Of,
+        EditedBy = wire.EditedBy,
+        IsDeleted = wire.Deleted,
+        Reactions = wire.Reactions.Count == 0 ? [] : [.. wire.Reactions.Select(r => new Reaction(r.Emoji, [.. r.Users]))],
+        Files = wire.Files.Count == 0 ? [] : [.. wire.Files.Select(f => new RoomFile(f.Id, f.Name, f.Type, f.Bytes))],
+    };
+}

@@ -1,0 +1,48 @@
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Why there was no answer.</summary>
+internal enum HostFailure
+{
+    /// <summary>Too much waits; it took no effect. Repeat it later.</summary>
+    Busy,
+
+    /// <summary>The room cannot be reached; perhaps done. Repeat it with the same id.</summary>
+    Unavailable,
+
+    /// <summary>The store does not answer; perhaps done. Repeat it with the same id.</summary>
+    StoreUnavailable,
+
+    /// <summary>No answer in time; perhaps done. Repeat it with the same id.</summary>
+    Timeout,
+
+    /// <summary>The room has not handled the command before it; not done. Repeat both in order.</summary>
+    OutOfOrder,
+
+    /// <summary>Whether it was done is forgotten, and it never will be now.</summary>
+    TooOld,
+
+    /// <summary>The room failed at it; final.</summary>
+    Faulted,
+
+    /// <summary>This program hosts no such thing.</summary>
+    NotHosted,
+
+    /// <summary>Another command had the same id; not done.</summary>
+    IdUsed,
+}
+
+/// <summary>There was no answer.</summary>
+internal sealed class HostException(HostFailure kind, string message) : Exception(message)
+{
+    public HostFailure Kind { get; } = kind;
+
+    /// <summary>For an error of the database: final where a retry cannot help.</summary>
+    public static HostException OfStore(Exception cause) => StoreErrors.Permanent(cause) is { } why
+        ? new HostException(HostFailure.Faulted, why)
+        : new HostException(HostFailure.StoreUnavailable, $"The store does not answer: {cause.Message}");
+
+    /// <summary>The same command may be sent again.</summary>
+    public bool IsRetryable => Kind is HostFailure.Busy or HostFailure.Unavailable or HostFailure.StoreUnavailable or HostFailure.Timeout or HostFailure.OutOfOrder;
+}

@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using ActorCluster.ChatRooms;
+using ActorCluster.Membership;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>The rooms of the cluster, as this node reaches them. Thread-safe; no call blocks.</summary>
+internal interface IRoomHost
+{
+    /// <summary>For <c>after</c> of <see cref="ExecuteAsync"/>: the command follows no other one.</summary>
+    const long Unordered = -1;
+
+    /// <summary>Whether this node can serve.</summary>
+    HostState State { get; }
+
+    /// <summary>Members that are up, the oldest first.</summary>
+    ImmutableArray<ChatNode> Nodes { get; }
+
+    /// <summary>Rooms by what the former engine called them, where two of its names are one here: whoever goes on using such a name is to find his room.</summary>
+    IReadOnlyDictionary<string, string> FormerNames { get; }
+
+    /// <summary>Carries a command to its room, repeating it by its id until it is answered; durable when the task completes.</summary>
+    /// <param name="room">Name of the room.</param>
+    /// <param name="command">What is asked.</param>
+    /// <param name="id">Makes a repeat harmless.</param>
+    /// <param name="after">Sequence of the client's command that the room must have handled before; 0 for the first, <see cref="Unordered"/> for none.</param>
+    /// <returns>The room's answer, refusals included.</returns>
+    /// <exception cref="HostException">There was none within the limit of an ask; the kind says whether it may have taken effect.</exception>
+    /// <remarks>Takes its place in the room's order when it is called, not when it is awaited.</remarks>
+    Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after);
+
+    /// <summary>Whether the user is a member, and the newest sequence: nothing that was acknowledged before the call is missing. On demand with what he may know of a conference.</summary>
+    /// <exception cref="HostException">As above; nothing takes effect.</exception>
+    Task<RoomStanding> StandingAsync(string room, string user, bool withState = false);
+
+    /// <summary>Asks to be told of what commits from now on. A relay repeats it every 2 s; a room forgets who has not for 15 s.</summary>
+    void Follow(string room, IRoomListener listener);
+
+    /// <summary>The listener wants to be told no more.</summary>
+    void Unfollow(string room, IRoomListener listener);
+
+    /// <summary>Committed items behind a sequence, in order, without a gap; null: the store is away.</summary>
+    /// <exception cref="InvalidDataException">An item was written by a newer release; the message says so, and the mend.</exception>
+    Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit);
+
+    /// <summary>A person's rooms and conferences, and those that he is invited to; null: the store is away.</summary>
+    Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user);
+
+    /// <summary>Messages with a text in all rooms of a person, the newest first; null: the store is away.</summary>
+    Task<IReadOnlyList<(string Room, RoomItem Item)>?> SearchAsync(string user, string text, int limit);
+
+    /// <summary>Messages with a text in one room, the newest first, and before which sequence to go on (0: that was all); null: the store is away.</summary>
+    Task<(IReadOnlyList<RoomItem> Found, long Before)?> SearchAsync(string room, string text, long before, long from, int limit);
+
+    /// <summary>Members of a room behind a name, by name; null: the store is away.</summary>
+    Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit);
+
+    /// <summary>Notes that a member has read a room up to an event; false: the store is away.</summary>
+    Task<bool> ReadUpToAsync(string room, string user, long seq);
+
+    /// <summary>Tells those who follow the room that a member writes something. It may get lost.</summary>
+    void Type(string room, string user);
+
+    /// <summary>Called with a user who is connected here and whose list of rooms has changed by what somebody else did. It may get lost.</summary>
+    event Action<string>? RoomsChanged;
+
+    /// <summary>The store may have lost commits: nothing that was read from it, or sent to clients, can be relied on.</summary>
+    event Action? WentBack;
+
+    /// <summary>The time of the oldest event that may be read, in milliseconds since 1970.</summary>
+    long OldestUnixMs => 0;
+
+    /// <summary>The name of a member that does not announce a capability; null if all do.</summary>
+    string? MemberWithout(string capability) => null;
+}
