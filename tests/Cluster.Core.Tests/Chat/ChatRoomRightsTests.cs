@@ -105,7 +105,7 @@ public class ChatRoomRightsTests
             _ => new ReactCommand(user, 7, words[1], IsOff: words[0] == "unreact"),
         };
         var decision = room.Decide(command with { Original = said });
-        Assert.Equal(outcome, decision.Event?.GetType().Name ?? (decision.Refusal == RoomRefusal.None ? "nothing" : $"{decision.Refusal}"));
+        Assert.Equal(outcome, decision.Event?.GetType().Name.Replace("Event", "") ?? (decision.Refusal == RoomRefusal.None ? "nothing" : $"{decision.Refusal}"));
         Assert.Equal(user == "joe" ? RoomRefusal.NotInRoom : RoomRefusal.NoSuchMessage, room.Decide(command with { Original = said with { IsDeleted = true } }).Refusal);
     }
 
@@ -144,7 +144,7 @@ public class ChatRoomRightsTests
     {
         { Event: SaidEvent said } => $"said {said.Text}",
         { Event: ManagedEvent managed } => $"{managed.Act.ToString().ToLowerInvariant()} {managed.User} {managed.Whom}",
-        { Event: { } happened } => $"{happened.GetType().Name.ToLowerInvariant()} {happened.User}",
+        { Event: { } happened } => $"{happened.GetType().Name.Replace("Event", "").ToLowerInvariant()} {happened.User}",
         { Refusal: not RoomRefusal.None } refused => refused.Refusal.ToString(),
         { KnownSeq: > 0 } known => $"known {known.KnownSeq}",
         _ => "nothing",

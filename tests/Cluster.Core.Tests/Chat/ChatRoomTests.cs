@@ -79,7 +79,7 @@ public class ChatRoomTests
     private static string Tell(RoomDecision decision) => decision switch
     {
         { Event: SaidEvent said } => $"Said {said.User}: {said.Text}",
-        { Event: { } happened } => $"{happened.GetType().Name} {happened.User}",
+        { Event: { } happened } => $"{happened.GetType().Name.Replace("Event", "")} {happened.User}",
         { Refusal: not RoomRefusal.None } => decision.Refusal.ToString(),
         { KnownSeq: > 0 } => $"known {decision.KnownSeq}",
         _ => "nothing",

@@ -174,7 +174,7 @@ public class ConferenceTests
         return conference.Decide(parsed, now) switch
         {
             { Event: ConferenceEvent.Did did } => $"Did {did.User} {did.Act.ToString().ToLowerInvariant()} {did.Whom}".TrimEnd(),
-            { Event: { } happened, Refusal: var refusal } => $"{happened.GetType().Name} {happened.User}" + (refusal == RoomRefusal.None ? "" : $", {refusal}"),
+            { Event: { } happened, Refusal: var refusal } => $"{happened.GetType().Name.Replace("Event", "")} {happened.User}" + (refusal == RoomRefusal.None ? "" : $", {refusal}"),
             { Refusal: not RoomRefusal.None and var refusal } => refusal.ToString(),
             { KnownSeq: > 0 and var seq } => $"known {seq}",
             _ => "nothing",
