@@ -2,6 +2,7 @@ using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
+using ActorCluster.Membership;
 using ActorCluster.Presence;
 using ActorCluster.Storage;
 using Akka.Hosting;
@@ -28,7 +29,7 @@ internal sealed class BenchNode : IAsyncDisposable
     /// <inheritdoc cref="Rooms" />
     public IJobs Jobs => _host.Services.GetRequiredService<IJobs>();
 
-    public StoreAddress Store => _host.Services.GetRequiredService<ClusterNode>().Store;
+    public StoreAddress Store => _host.Services.GetRequiredService<NodeState>().Store;
 
     /// <summary>It is a member when this returns.</summary>
     /// <param name="name">Of the node.</param>

@@ -5,7 +5,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorCluster.Admin;
 using ActorCluster.Common;
-using ActorCluster.Hosting;
 
 namespace ActorCluster.Cli;
 
@@ -58,7 +57,7 @@ internal sealed class NodeCall(ParseResult given)
 
     private async Task<string> TokenAsync()
     {
-        var tokens = new ToolToken(ClusterOptions.Split(Secret()) is { IsEmpty: false } secrets ? secrets : throw new RefusalException("the secret is empty."));
+        var tokens = new ToolToken(CommaList.Split(Secret()) is { IsEmpty: false } secrets ? secrets : throw new RefusalException("the secret is empty."));
         var cluster = given.GetValue(Cluster) ?? $"{(await SendAsync(HttpMethod.Get, "id", null).ConfigureAwait(false))["cluster"]}";
         return cluster.All(char.IsAsciiLetterOrDigit) ? tokens.Issue(Who, cluster, TimeProvider.System.GetUtcNow()) : throw new RefusalException("a cluster's id has letters and digits alone.");
     }

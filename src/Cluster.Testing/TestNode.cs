@@ -3,6 +3,7 @@ using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Controller;
 using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Hosting;
@@ -51,7 +52,7 @@ public sealed class TestNode
     public int Lives => _lives;
 
     /// <summary>It is a member, has the store, and has started all that your program adds.</summary>
-    public bool IsServing => !_isOver && !_plug.IsFrozen && _node is { State: HostState.Serving } node && node == _started;
+    public bool IsServing => !_isOver && !_plug.IsFrozen && _node is { State.State: HostState.Serving } node && node == _started;
 
     /// <summary>Of its present life, like all services.</summary>
     public ActorSystem System => Get<ActorSystem>();
@@ -65,7 +66,9 @@ public sealed class TestNode
     /// <summary>What <c>/cluster/status</c> would say.</summary>
     public ClusterStatus Status => Get<IGatewayNode>().Status();
 
-    internal ClusterNode Node => _node ?? throw NotBegun;
+    internal ClusterNode Features => _node ?? throw NotBegun;
+
+    internal NodeState Node => Features.State;
 
     private InvalidOperationException NotBegun => new($"{Name} has not begun: await {nameof(ServesWithAsync)} first.");
 
@@ -87,7 +90,7 @@ public sealed class TestNode
         var wanted = Among(others.Select(o => o.Name).Append(Name));
         await TestCluster.UntilAsync(
             wanted, () => Ended.IsCompleted ? wanted : IsServing ? Among(Node.Nodes.Select(n => n.Name)) : Get<IGatewayNode>().Readiness.Reason, found => found == wanted).ConfigureAwait(false);
-        if (Ended.IsCompleted) throw new InvalidOperationException($"{Name} has ended with {await Ended.ConfigureAwait(false)}: {_refusal ?? _node?.End?.Reason}");
+        if (Ended.IsCompleted) throw new InvalidOperationException($"{Name} has ended with {await Ended.ConfigureAwait(false)}: {_refusal ?? _node?.State.End?.Reason}");
 
         string Among(IEnumerable<string> names) => $"{Name} serves among {string.Join(", ", names.Order(StringComparer.Ordinal))}";
     }
@@ -134,9 +137,9 @@ public sealed class TestNode
         Noted("crashes").IsStoreCut = true;
         return EndAsync(async () =>
         {
-            if (_node is { Life: { } life, System: ExtendedActorSystem system } node)
+            if (_node is { State: { Life: { } life, System: ExtendedActorSystem system } } node)
             {
-                if (node.Controllers is { } controllers) await controllers.DisposeAsync().ConfigureAwait(false); // Work ends with its process.
+                if (node.Controllers.Host is { } controllers) await controllers.DisposeAsync().ConfigureAwait(false); // Work ends with its process.
                 await life.Place.DisposeAsync().ConfigureAwait(false);
                 system.Abort();
                 await system.WhenTerminated.ConfigureAwait(false);
@@ -224,7 +227,7 @@ public sealed class TestNode
             akka.AddSetup(_plug).AddHocon(PluggedExecutor.Settings + "\nakka { stdout-loglevel = OFF, remote.dot-netty.tcp.applied-adapters = [trttl] }", HoconAddMode.Prepend);
             akka.ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory().LogLevel = Akka.Event.LogLevel.WarningLevel);
             var node = _node = ClusterNode.Of(akka);
-            node.Times = _cluster.Times(node.Times);
+            node.State.Times = _cluster.Times(node.State.Times);
         });
         _host = builder.Build();
         Get<IHostApplicationLifetime>().ApplicationStarted.Register(() => _started = _node);

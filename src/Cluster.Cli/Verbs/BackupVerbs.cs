@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorCluster.Admin;
 using ActorCluster.Backups;
+using ActorCluster.Hosting;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
@@ -48,7 +49,7 @@ internal static class BackupVerbs
     private static async Task<int> RestoreAsync(ParseResult given)
     {
         var backup = Backup.At(given.GetRequiredValue(One));
-        var leftOut = await Restore.RunAsync(backup, StoreOption.AddressOf(given), default).ConfigureAwait(false);
+        var leftOut = await Restore.RunAsync(backup, StoreOption.AddressOf(given), ClusterSchema.All, default).ConfigureAwait(false);
         return Told(given, "restored", backup, leftOut, await AuditAsync(given, $"restore of {backup.Manifest.MadeAt:u} from {backup.Folder}").ConfigureAwait(false));
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.Net;
 using System.Text.Json.Nodes;
+using ActorCluster.Common;
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
@@ -56,7 +57,7 @@ internal static class ExplainVerb
 
     private static DowningOptions OptionsOf(ParseResult given, int nodes)
     {
-        var witnesses = ClusterOptions.Split(given.GetValue(Witness) ?? "").Where(w => w != "none").Select(w => w is "url" or "tcp" or "file" ? $"http://{w}/" : w).ToList();
+        var witnesses = CommaList.Split(given.GetValue(Witness) ?? "").Where(w => w != "none").Select(w => w is "url" or "tcp" or "file" ? $"http://{w}/" : w).ToList();
         var options = new DowningOptions
         {
             Strategy = given.GetValue(Resolver)!,

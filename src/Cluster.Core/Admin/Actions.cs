@@ -1,6 +1,8 @@
 using ActorCluster.Chat;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Controller;
+using ActorCluster.Controllers;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Membership;
@@ -12,7 +14,7 @@ using Deed = (string What, System.Func<System.Threading.Tasks.Task<ActorCluster.
 namespace ActorCluster.Admin;
 
 /// <summary>What operators can do, by name.</summary>
-internal sealed class Actions(ClusterNode node, IDrains drains, IControllers controllers, IJobs jobs, IMediaRooms places)
+internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, IControllers controllers, IJobs jobs, IMediaRooms places)
 {
     private const int MoveTries = 25, CancelledAtOnce = 2_000;
 
@@ -53,7 +55,7 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
 
     private Deed Forget(string name) => ($"forget {name}", async () =>
     {
-        var outcome = await node.Duties.Desk.TransactAsync(db => RetiredNode.ForgetAsync(db, node.Store, name)).ConfigureAwait(false);
+        var outcome = await node.AdminLine.TransactAsync(db => RetiredNode.ForgetAsync(db, node.Store, name)).ConfigureAwait(false);
         node.Life?.Wake();
         return outcome;
     }
@@ -80,7 +82,7 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
     private Deed MoveRoom(string room, Life to)
     {
         var (what, act) = MoveShard(ChatRoomRegion.ShardOf(room), to);
-        return (what, async () => (await node.Chat.StandingAsync(room, "").ConfigureAwait(false)).Head > 0
+        return (what, async () => (await chat.StandingAsync(room, "").ConfigureAwait(false)).Head > 0
             ? await act().ConfigureAwait(false)
             : new(false, "There is no room of that name; capitals count. A private one is moved by its shard."));
     }
@@ -91,7 +93,7 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
 
     private async Task<Outcome> SetAsync(Func<LiveSettings, IEnumerable<KeyValuePair<string, string?>>> changes, string done)
     {
-        var after = await node.Duties.Desk.TransactAsync(db => new SettingTable(node.Store, db).OrderAsync(changes)).ConfigureAwait(false);
+        var after = await node.AdminLine.TransactAsync(db => new SettingTable(node.Store, db).OrderAsync(changes)).ConfigureAwait(false);
         node.Life?.Wake();
         var strangers = string.Join(", ", after.Options.NodeNames.Except(Roster.In.Select(l => l.Name), StringComparer.OrdinalIgnoreCase));
         return new(true, $"{done} The settings have version {after.Version}{(strangers.Length > 0 ? $", and name who is no member now: {strangers}" : "")}.");
@@ -100,7 +102,7 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
     private Deed Switch(string name, string to, long? term)
     {
         var all = controllers.Status;
-        if (name.Length == 0) name = all is [var only] ? only.Name : NodeDuties.ControllerName;
+        if (name.Length == 0) name = all is [var only] ? only.Name : ControllerRegistry.NodeController;
         var status = all.FirstOrDefault(s => s.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
             ?? throw new ArgumentException($"There is no controller '{name}'; there are {string.Join(", ", all.Select(s => s.Name).DefaultIfEmpty("none"))}.");
         return ($"switch {status.Name} to {to}", async () => await controllers.SwitchAsync(status.Name, to, term ?? status.Term).ConfigureAwait(false) is (false, _, var reason)
@@ -116,12 +118,12 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
         var key = ConferenceKey.Of(conference);
         for (var tries = 0; tries < MoveTries; tries++, await Task.Delay(MoveAgainAfter).ConfigureAwait(false))
         {
-            if ((await node.Chat.StandingAsync(key, "", withState: true).ConfigureAwait(false)).Conference?.Media is not { Life: not 0 } media)
+            if ((await chat.StandingAsync(key, "", withState: true).ConfigureAwait(false)).Conference?.Media is not { Life: not 0 } media)
                 return new(false, $"Conference {conference} has no audio or video on any node.");
             if (media.Node == to) return new(true, $"Conference {conference} goes over {to}.");
             if ((await places.ExplainAsync(new PlacementRequest(conference)).ConfigureAwait(false)).Candidates.FirstOrDefault(c => c.Node == to)?.Obstacle is { } obstacle)
                 return new(false, $"Conference {conference} cannot move to {to}: the node {obstacle}.");
-            node.Chat.Tell(new MediaLeaves(key, media.Life, IsLost: false) { To = to });
+            chat.Tell(new MediaLeaves(key, media.Life, IsLost: false) { To = to });
         }
         return new(false, $"Conference {conference} has not moved yet; look where it is before you ask again.");
     }
@@ -132,7 +134,7 @@ internal sealed class Actions(ClusterNode node, IDrains drains, IControllers con
     {
         var all = 0;
         for (var some = CancelledAtOnce; some == CancelledAtOnce; all += some)
-            some = await node.Duties.Desk.TransactAsync(db => new JobTable(node.Store, db).CancelAsync(kind, CancelledAtOnce)).ConfigureAwait(false);
+            some = await node.AdminLine.TransactAsync(db => new JobTable(node.Store, db).CancelAsync(kind, CancelledAtOnce)).ConfigureAwait(false);
         return new(all > 0, $"{all} jobs that waited are cancelled.");
     }
 

@@ -1,18 +1,18 @@
 using ActorCluster.Common;
-using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Admin;
 
 /// <summary>Writes an action down before it is done, and its outcome after; in the store and in the log.</summary>
-internal sealed partial class Audit(ClusterNode node, ILogger<Audit> log)
+internal sealed partial class Audit(NodeState node, ILogger<Audit> log)
 {
     /// <exception cref="StoreUnavailableException">It could not be written down, and was not begun; or the action found the store away.</exception>
     public async Task<T> RunAsync<T>(string who, string what, Func<Task<T>> act, Func<T, Outcome> outcomeOf)
     {
         var (id, said) = (Guid.CreateVersion7(), "begun");
-        await node.Duties.Desk.TransactAsync(WriteAsync).ConfigureAwait(false);
+        await node.AdminLine.TransactAsync(WriteAsync).ConfigureAwait(false);
         try
         {
             var result = await act().ConfigureAwait(false);
@@ -29,10 +29,10 @@ internal sealed partial class Audit(ClusterNode node, ILogger<Audit> log)
         finally
         {
             Acted(log, OneLine.Of(who), OneLine.Of(what), OneLine.Of(said));
-            node.Duties.EventWriter.Note(WriteAsync);
+            node.Events.Note(WriteAsync);
         }
 
-        Task WriteAsync(StoreSession db) => new AuditTable(node.Store, db).WriteAsync(id, who, node.Options.Node.Name, what, said);
+        Task WriteAsync(StoreSession db) => new AuditTable(node.Store, db).WriteAsync(id, who, node.Name, what, said);
     }
 
     [LoggerMessage(1901, LogLevel.Information, "{Who}: {What}: {Outcome}")]

@@ -12,12 +12,12 @@ using ActorCluster.Storage;
 namespace ActorCluster.Admin;
 
 /// <summary>Nodes with what they carry, controllers, and what has moved lately.</summary>
-internal sealed class NodeViews(ClusterNode node, StoreSession db)
+internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSession db)
 {
     private const int MovesMax = 20;
 
     /// <summary>As this node read them last.</summary>
-    public static JsonArray Remembered(ClusterNode node) => Shown.Table(Lives(node), life => Row(node, life, []));
+    public static JsonArray Remembered(NodeState node) => Shown.Table(Lives(node), life => Row(node, life, []));
 
     public async Task<JsonObject> ReadAsync()
     {
@@ -32,7 +32,7 @@ internal sealed class NodeViews(ClusterNode node, StoreSession db)
         {
             ["nodes"] = Shown.Table(Lives(node), life =>
             {
-                var row = Row(node, life, life.Id == node.Life!.Self.Id ? node.NodeDiagnostics?.Findings ?? [] : findings[life.Id]);
+                var row = Row(node, life, life.Id == node.Life!.Self.Id ? sources.Diagnostics.Findings : findings[life.Id]);
                 var isIn = life.State == LifeState.In;
                 row["shards"] = shards.Count(home => isIn && home.Life == life.Id);
                 row["conferences"] = loads.Rooms.Count(room => isIn && room.Life == life.Id);
@@ -40,7 +40,7 @@ internal sealed class NodeViews(ClusterNode node, StoreSession db)
                 row["jobs"] = jobs.GetValueOrDefault(life.Id);
                 return row;
             }),
-            ["controllers"] = Shown.Table(node.Controllers?.Status() ?? [], status => Row(status, seats.GetValueOrDefault(status.Name))),
+            ["controllers"] = Shown.Table(sources.Controllers.Host?.Status() ?? [], status => Row(status, seats.GetValueOrDefault(status.Name))),
             ["moves"] = Shown.Table(
                 shards.Where(home => home.Before.Length > 0).GroupBy(home => (home.Before, home.Node, home.Why)).OrderByDescending(same => same.Max(h => h.Since)).Take(MovesMax),
                 same => new() { ["at"] = Shown.Time(same.Max(h => h.Since)), ["shards"] = same.Count(), ["from"] = same.Key.Before, ["to"] = same.Key.Node, ["why"] = same.Key.Why }),
@@ -52,7 +52,7 @@ internal sealed class NodeViews(ClusterNode node, StoreSession db)
     {
         await node.Life!.LookAsync().ConfigureAwait(false); // A drain may have been ordered a moment ago.
         var life = node.Life.Roster.In.LastOrDefault(l => l.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
-        var regions = node.Shards!.Latest().Shards.Where(region => region.Node.ToString() == life?.Address).ToList();
+        var regions = sources.Diagnostics.Shards!.Latest().Shards.Where(region => region.Node.ToString() == life?.Address).ToList();
         var shards = regions.Sum(region => region.Count);
         var conferences = (await new MediaRoomTable(node.Store, db).RoomsAsync().ConfigureAwait(false)).Count(room => room.Life == life?.Id);
         var jobs = (await new JobTable(node.Store, db).HeldAsync().ConfigureAwait(false)).Count(job => job.Life == life?.Id);
@@ -67,10 +67,10 @@ internal sealed class NodeViews(ClusterNode node, StoreSession db)
     }
 
     /// <summary>Of each name the life that matters most.</summary>
-    private static IEnumerable<Life> Lives(ClusterNode node) => (node.Life?.Roster.Lives ?? [])
+    private static IEnumerable<Life> Lives(NodeState node) => (node.Life?.Roster.Lives ?? [])
         .OrderByDescending(l => (l.State == LifeState.In, l.State != LifeState.Out, l.Place)).DistinctBy(l => l.Name).OrderBy(l => l.Name, StringComparer.Ordinal);
 
-    private static JsonObject Row(ClusterNode node, Life life, IEnumerable<Finding> findings) => new()
+    private static JsonObject Row(NodeState node, Life life, IEnumerable<Finding> findings) => new()
     {
         ["name"] = life.Name,
         ["description"] = life.Description,
@@ -88,9 +88,9 @@ internal sealed class NodeViews(ClusterNode node, StoreSession db)
 
     private JsonObject Row(SingletonStatus status, Home? home)
     {
-        var (row, roster) = (node.Controllers!.Rows.FirstOrDefault(r => r.Name == status.Name) ?? new ControllerRow(status.Name), node.Life!.Roster);
+        var (row, roster) = (sources.Controllers.Host!.Rows.FirstOrDefault(r => r.Name == status.Name) ?? new ControllerRow(status.Name), node.Life!.Roster);
         var runs = roster.Find(row.Life) is { State: LifeState.In };
-        var waits = !runs && node.ControllerSetups.First(s => s.Plan.Name == status.Name).Plan.WaitsForItsNode(row, roster);
+        var waits = !runs && sources.Controllers.Setups.First(s => s.Plan.Name == status.Name).Plan.WaitsForItsNode(row, roster);
         if (!runs || home?.Life != row.Life) home = null;
         return new()
         {

@@ -1,13 +1,13 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
-using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
 /// <summary><see cref="IOperator"/> over this node.</summary>
-internal sealed class Operator(ClusterNode node, Actions actions, Audit audit) : IOperator
+internal sealed class Operator(NodeState node, AdminSources sources, Actions actions, Audit audit) : IOperator
 {
     private static readonly string[] Overview = ["nodes", "conferences", "jobs", "events", "settings", "audit"];
 
@@ -15,12 +15,12 @@ internal sealed class Operator(ClusterNode node, Actions actions, Audit audit) :
 
     public async Task<JsonObject> ViewAsync(string view, Asked asked)
     {
-        var shown = new JsonObject { ["node"] = node.Options.Node.Name };
+        var shown = new JsonObject { ["node"] = node.Name };
         var isAll = view is "overview" or "bundle";
         try
         {
             if ((node.Life is null ? node.WaitsFor ?? "this node starts" : node.Life.StoreFault) is { } fault) throw new StoreUnavailableException(fault, null);
-            foreach (var part in isAll ? Overview : [view]) Add(await node.Duties.Desk.ReadAsync(db => new Views(node, db, asked).OfAsync(part)).ConfigureAwait(false));
+            foreach (var part in isAll ? Overview : [view]) Add(await node.AdminLine.ReadAsync(db => new Views(node, sources, db, asked).OfAsync(part)).ConfigureAwait(false));
         }
         catch (StoreUnavailableException away) when (isAll || view == "nodes")
         {
@@ -34,7 +34,7 @@ internal sealed class Operator(ClusterNode node, Actions actions, Audit audit) :
             ["residentBytes"] = Environment.WorkingSet,
             ["clock"] = Shown.Time(TimeProvider.System.GetUtcNow()),
             ["store"] = StoreLocation.Describe(node.Store),
-            ["configuration"] = Shown.Configuration(node.Options),
+            ["configuration"] = Shown.Configuration(sources.Options),
         });
         // What a job says is the program's, and may be anything.
         foreach (var job in shown["jobs"]?.AsArray() ?? []) (job!["result"], job["error"]) = ("", "");

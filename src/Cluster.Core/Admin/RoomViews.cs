@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorCluster.Chat;
 using ActorCluster.Events;
-using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Placement;
 using ActorCluster.Rooms;
@@ -11,7 +10,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Admin;
 
 /// <summary>Where rooms and conferences are, a page at a time; <c>find</c>, <c>node</c> and <c>after</c> choose which.</summary>
-internal sealed class RoomViews(ClusterNode node, StoreSession db, Asked asked, int most)
+internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, int most)
 {
     /// <summary>The store does not know a room's shard: so many are looked at for one page of a node's.</summary>
     private const int LookedAtMax = 20_000;

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ActorCluster.Common;
-using ActorCluster.Hosting;
 using ActorCluster.Membership;
 
 namespace ActorCluster.Admin;
@@ -26,7 +25,7 @@ internal static partial class Shown
     };
 
     /// <summary>Without secrets, and without what may hold one: connection strings, arguments of programs, inputs, paths of URLs.</summary>
-    public static JsonArray Configuration(ClusterOptions options) => Table(OptionValues.Of(options), v => new()
+    public static JsonArray Configuration(object options) => Table(OptionValues.Of(options), v => new()
     {
         ["key"] = v.Key,
         ["value"] = v.Value.Length > 0 && MayBeSecret().IsMatch(v.Key) ? "(not shown)" : v.Value.Contains("//", StringComparison.Ordinal) ? WitnessAddress.Shown(v.Value) : v.Value,

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using ActorCluster.Events;
-using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -8,7 +7,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Admin;
 
 /// <summary>What operators can look at, by name.</summary>
-internal sealed class Views(ClusterNode node, StoreSession db, Asked asked)
+internal sealed class Views(NodeState node, AdminSources sources, StoreSession db, Asked asked)
 {
     private const int RowsUsually = 50, RowsMax = 1_000;
 
@@ -16,8 +15,8 @@ internal sealed class Views(ClusterNode node, StoreSession db, Asked asked)
 
     public async Task<JsonObject> OfAsync(string view) => view switch
     {
-        "nodes" => await new NodeViews(node, db).ReadAsync().ConfigureAwait(false),
-        "load" => await new NodeViews(node, db).LoadAsync(asked.Needed("node")).ConfigureAwait(false),
+        "nodes" => await new NodeViews(node, sources, db).ReadAsync().ConfigureAwait(false),
+        "load" => await new NodeViews(node, sources, db).LoadAsync(asked.Needed("node")).ConfigureAwait(false),
         "rooms" => await new RoomViews(node, db, asked, _most).RoomsAsync().ConfigureAwait(false),
         "conferences" => await new RoomViews(node, db, asked, _most).ConferencesAsync().ConfigureAwait(false),
         "jobs" => await JobsAsync(new JobTable(node.Store, db)).ConfigureAwait(false),

@@ -1,4 +1,3 @@
-using ActorCluster.Membership;
 using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
@@ -40,7 +39,7 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
 
     private static string? MountOf(string path)
     {
-        var real = SqliteMembershipTable.RealPathOf(Path.TrimEndingDirectorySeparator(path)) + Path.DirectorySeparatorChar;
+        var real = StoreLocation.RealPathOf(Path.TrimEndingDirectorySeparator(path)) + Path.DirectorySeparatorChar;
         return Directory.GetLogicalDrives()
             .Where(mount => real.StartsWith(Path.EndsInDirectorySeparator(mount) ? mount : mount + Path.DirectorySeparatorChar, StringComparison.Ordinal))
             .MaxBy(mount => mount.Length);

@@ -13,11 +13,12 @@ internal static class Restore
 
     /// <returns>Tables that were left out.</returns>
     /// <exception cref="BackupException">The backup is damaged, or the place is taken.</exception>
-    public static async Task<IReadOnlyList<string>> RunAsync(Backup backup, StoreAddress store, CancellationToken cancel)
+    public static async Task<IReadOnlyList<string>> RunAsync(
+        Backup backup, StoreAddress store, IReadOnlyList<Migration> schema, CancellationToken cancel)
     {
         if (backup.IsPostgres && backup.Manifest.Schema != store.Schema)
             throw new BackupException($"The backup is of the PostgreSQL schema {backup.Manifest.Schema}. Name a PostgreSQL store with Search Path={backup.Manifest.Schema}.");
-        if (store.IsPostgres) return await IntoPostgresAsync(backup, store, cancel).ConfigureAwait(false);
+        if (store.IsPostgres) return await IntoPostgresAsync(backup, store, schema, cancel).ConfigureAwait(false);
         await IntoFileAsync(backup, store, cancel).ConfigureAwait(false);
         return [];
     }
@@ -46,7 +47,8 @@ internal static class Restore
         }
     }
 
-    private static async Task<IReadOnlyList<string>> IntoPostgresAsync(Backup backup, StoreAddress store, CancellationToken cancel)
+    private static async Task<IReadOnlyList<string>> IntoPostgresAsync(
+        Backup backup, StoreAddress store, IReadOnlyList<Migration> schema, CancellationToken cancel)
     {
         using var target = await WholeStore.OpenAsync(store).ConfigureAwait(false);
         await RefuseTakenAsync(target).ConfigureAwait(false);
@@ -67,7 +69,7 @@ internal static class Restore
             await PostgresTools.RunAsync("pg_restore", target, ["--dbname=", "--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy], cancel).ConfigureAwait(false);
         }
         await target.Db.RunAsync($"BEGIN; DROP TABLE IF EXISTS {store.Table(StorePreparation.HalfRestored)}").ConfigureAwait(false);
-        var leftOut = backup.IsPostgres ? [] : await SqliteToPostgres.CopyAsync(backup.Copy, target).ConfigureAwait(false);
+        var leftOut = backup.IsPostgres ? [] : await SqliteToPostgres.CopyAsync(backup.Copy, target, schema).ConfigureAwait(false);
         await target.ExpectAsync(backup.Manifest.Rows.Where(table => !leftOut.Contains(table.Key))).ConfigureAwait(false);
         await EndLivesAsync(target).ConfigureAwait(false);
         await target.Db.RunAsync($"ANALYZE {store.Table(JournalSchema.Journal)}; COMMIT").ConfigureAwait(false);

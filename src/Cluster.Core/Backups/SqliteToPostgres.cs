@@ -12,11 +12,11 @@ internal static class SqliteToPostgres
     private const string OfSample = "sample_";
 
     /// <summary>Into an empty schema, inside the caller's transaction. Returns the tables that are none of ours, and were left out.</summary>
-    public static async Task<IReadOnlyList<string>> CopyAsync(string file, WholeStore target)
+    public static async Task<IReadOnlyList<string>> CopyAsync(string file, WholeStore target, IReadOnlyList<Migration> schema)
     {
         using var source = await WholeStore.OfFileAsync(file).ConfigureAwait(false);
         var tables = await source.TablesAsync().ConfigureAwait(false);
-        await Migrations.ApplyAsync(target.Db, target.Address, [.. StorePreparation.All, LeaseTable.Schema]).ConfigureAwait(false);
+        await Migrations.ApplyAsync(target.Db, target.Address, [.. schema, LeaseTable.Schema]).ConfigureAwait(false);
         // Only the source's records count: the first node runs the other migrations over the copied rows.
         await target.Db.RunAsync($"DELETE FROM {target.Address.Table(Migrations.Table)}").ConfigureAwait(false);
         foreach (var table in tables.Where(t => t.StartsWith(OfSample, StringComparison.Ordinal)))

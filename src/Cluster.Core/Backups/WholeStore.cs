@@ -1,4 +1,3 @@
-using ActorCluster.Diagnostics;
 using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
@@ -24,7 +23,7 @@ internal sealed class WholeStore : IDisposable
 
     public static string Quoted(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
-    public Task<HashSet<string>> TablesAsync() => new StoreChecks(Db, Address).TablesAsync();
+    public Task<HashSet<string>> TablesAsync() => Migrations.TablesAsync(Db, Address);
 
     public async Task<string> TextAsync(string sql, params (string Name, object? Value)[] values) => (await Db.ReadAsync(row => row.GetString(0), sql, values).ConfigureAwait(false))[0];
 

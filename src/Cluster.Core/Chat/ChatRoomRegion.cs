@@ -1,3 +1,4 @@
+using ActorCluster.Membership;
 using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using Akka.Actor;
@@ -12,22 +13,22 @@ internal static class ChatRoomRegion
     public const string TypeName = "room";
 
     /// <summary>Nodes must agree on it, for as long as a cluster lives.</summary>
-    public const int Shards = 256;
+    public const int Shards = LiveOptions.RoomShards;
 
     private static readonly HashCodeMessageExtractor Extractor = HashCodeMessageExtractor.Create(Shards, message => (message as IRoomMessage)?.Room);
 
     public static string ShardOf(string room) => Extractor.ShardId(room, null);
 
     /// <summary>Starts this node's region, or its proxy where the node has not the role. Call it once the node is a member.</summary>
-    public static Task<IActorRef> StartAsync(ActorSystem system, RoomSettings settings, RoomJournal journal, IShardAllocationStrategy? placement = null, Action<string>? notice = null, TimeProvider? time = null)
+    public static Task<IActorRef> StartAsync(
+        ActorSystem system, RegionPlan plan, RoomSettings settings, RoomJournal journal, IShardAllocationStrategy? placement = null, Action<string>? notice = null)
     {
         var retention = new RoomRetention(settings.JournalAge, settings.JournalRows);
         return ShardRegions.StartAsync(
             system,
-            TypeName,
-            room => Props.Create<ChatRoomActor>(room, journal, retention, time ?? TimeProvider.System, notice ?? (static _ => { })), // An expression would be compiled for each room.
+            plan,
+            room => Props.Create<ChatRoomActor>(room, journal, retention, TimeProvider.System, notice ?? (static _ => { })), // An expression would be compiled for each room.
             Extractor,
-            settings.Role,
             settings.PassivateAfter,
             StopRoom.Instance,
             placement);

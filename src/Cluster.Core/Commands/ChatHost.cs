@@ -45,6 +45,9 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public Meters? Meters { get; init; }
 
+    /// <summary>Says so if no member can host a room, or presence for null; else null.</summary>
+    public Func<string?, string?> WithoutHosts { get; set; } = static _ => null;
+
     public HostState State => _life is null ? HostState.NotServing : _node.State;
 
     public ImmutableArray<ChatNode> Nodes => _node.Nodes;
@@ -143,6 +146,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
             return false;
         }
     }
+
+    public string? MemberWithout(string capability) => _node.MemberWithout(capability);
 
     public void Type(string room, string user) => Tell(new RoomTyping(room, user));
 
@@ -324,6 +329,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     {
         var (kind, why) = call.Trouble is { } trouble ? (trouble.Kind, trouble.Text)
             : _life is null ? (HostFailure.Unavailable, "This node is no member yet.")
+            : WithoutHosts((call.Message as IRoomMessage)?.Room) is { } nobody ? (HostFailure.Unavailable, nobody)
             : _node.State == HostState.StoreAway ? (HostFailure.StoreUnavailable, "The store does not answer.")
             : (HostFailure.Timeout, $"{call.Target} did not answer.");
         call.Fail(kind, $"{why} Given up after {_settings.AskTimeout.TotalSeconds:0.###} s; the call may have taken effect.");

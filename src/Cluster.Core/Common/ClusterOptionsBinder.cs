@@ -37,7 +37,7 @@ internal sealed class ClusterOptionsBinder
         foreach (var child in section.GetChildren())
         {
             var key = prefix + child.Key;
-            if (target is ClusterOptions && child.Key.Equals(ControllerExtensions.Section, StringComparison.OrdinalIgnoreCase))
+            if (target is ISettingsRoot && child.Key.Equals(ISettingsRoot.Controllers, StringComparison.OrdinalIgnoreCase))
             {
                 continue; // Each controller reads its own.
             }
@@ -51,7 +51,7 @@ internal sealed class ClusterOptionsBinder
             }
             else if (settings.Find(p => p.Name.Equals(child.Key, StringComparison.OrdinalIgnoreCase)) is not { } setting)
             {
-                _faults.Add($"{child.Path} is no setting; {section.Path} has {string.Join(", ", settings.Select(s => s.Name).Concat(target is ClusterOptions ? [ControllerExtensions.Section] : []).Order(StringComparer.Ordinal))}. Correct the name or remove it.");
+                _faults.Add($"{child.Path} is no setting; {section.Path} has {string.Join(", ", settings.Select(s => s.Name).Concat(target is ISettingsRoot ? [ISettingsRoot.Controllers] : []).Order(StringComparer.Ordinal))}. Correct the name or remove it.");
             }
             else if (Read(setting.PropertyType, setting.GetValue(target), child, key) is { } read)
             {

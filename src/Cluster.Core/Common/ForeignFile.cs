@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using ActorCluster.Hosting;
-using ActorCluster.Import;
 
 namespace ActorCluster.Common;
 
@@ -39,12 +38,14 @@ internal sealed partial record ForeignFile(string Path, string Text)
         return reader.ReadToEnd().TrimStart('\uFEFF').TrimEnd('\u001a', '\0').ReplaceLineEndings("\n");
     }
 
+    public static bool IsComment(string line) => line.Trim() is "" or ['#' or '＃' or ';' or '!', ..] or ['/', '/', ..];
+
     public string Place(int line, int column) => $"{Path}, line {line}, column {column}";
 
     public ClusterStartException Fault(int line, int column, string what) => new(OneLine.Of($"{Place(line, column)}: {what}"));
 
     /// <summary>A comment may be from another editor.</summary>
-    private static bool IsUtf8(byte[] bytes) => Encoding.UTF8.GetString(bytes).Split('\n', '\r').All(line => IniKeys.IsComment(line) || !line.Contains('\uFFFD', StringComparison.Ordinal));
+    private static bool IsUtf8(byte[] bytes) => Encoding.UTF8.GetString(bytes).Split('\n', '\r').All(line => IsComment(line) || !line.Contains('\uFFFD', StringComparison.Ordinal));
 
     /// <summary>Accented letters may pass for rare kanji; kana and common kanji begin with bytes that ISO-8859-1 does not use.</summary>
     private static bool IsShiftJis(byte[] bytes)

@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using ActorCluster.Jobs;
 
 namespace ActorCluster.Common;
 
@@ -25,8 +24,8 @@ internal sealed class Meters : IDisposable
         else _calls.Record(took.TotalSeconds, named, new("error.type", error));
     }
 
-    public void JobEnded(string kind, JobState state, TimeSpan took) =>
-        _jobs.Record(took.TotalSeconds, new("actorcluster.job.kind", kind), new("actorcluster.job.state", $"{state}".ToLowerInvariant()));
+    public void JobEnded(string kind, string state, TimeSpan took) =>
+        _jobs.Record(took.TotalSeconds, new("actorcluster.job.kind", kind), new("actorcluster.job.state", state));
 
     /// <summary>A number that is read whenever somebody asks.</summary>
     public void Show(string name, string counted, string description, Func<long> read) =>

@@ -1,4 +1,3 @@
-using ActorCluster.Hosting;
 using Microsoft.Extensions.Configuration;
 
 namespace ActorCluster.Common;
@@ -10,7 +9,7 @@ internal static class MisspelledKeys
     /// <param name="configuration">All of the application's.</param>
     /// <param name="section">The path of the node's section.</param>
     /// <param name="options">Tells which settings there are.</param>
-    public static IEnumerable<string> Warnings(IConfiguration configuration, string section, ClusterOptions options)
+    public static IEnumerable<string> Warnings(IConfiguration configuration, string section, object options)
     {
         var known = OptionValues.Of(options, section).Select(setting => setting.Key).ToList();
         var meant = known.Concat(known.Where(SecretFiles.IsSecret).Select(key => $"{key}File")).DistinctBy(Letters).ToDictionary(Letters);

@@ -1,4 +1,3 @@
-using ActorCluster.Chat;
 using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using Akka.Actor;
@@ -15,17 +14,17 @@ internal static class ConferenceRegion
     /// <summary>Nodes must agree on it, for as long as a cluster lives.</summary>
     public const int Shards = 64;
 
-    /// <inheritdoc cref="ChatRoomRegion.StartAsync" />
+    /// <summary>Starts this node's region, or its proxy if the node lacks the role.</summary>
     public static Task<IActorRef> StartAsync(
-        ActorSystem system, RoomSettings settings, RoomJournal journal, IShardAllocationStrategy? placement = null, Action<string>? notice = null, ConferenceMedia? media = null, TimeProvider? time = null)
+        ActorSystem system, RegionPlan plan, RoomSettings settings, RoomJournal journal, IShardAllocationStrategy placement, Action<string> notice,
+        ConferenceMedia? media)
     {
         var retention = new RoomRetention(settings.JournalAge, settings.JournalRows);
         return ShardRegions.StartAsync(
             system,
-            TypeName,
-            room => Props.Create<ConferenceActor>(room, journal, retention, time ?? TimeProvider.System, notice ?? (static _ => { }), media),
+            plan,
+            room => Props.Create<ConferenceActor>(room, journal, retention, TimeProvider.System, notice, media),
             HashCodeMessageExtractor.Create(Shards, message => (message as IRoomMessage)?.Room),
-            settings.Role,
             settings.PassivateAfter,
             StopRoom.Instance,
             placement);

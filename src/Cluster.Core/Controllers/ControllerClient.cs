@@ -1,22 +1,23 @@
 using System.Diagnostics;
 using ActorCluster.Controller;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Controllers;
 
 /// <summary><see cref="IControllers"/> over this node.</summary>
-internal sealed class ControllerClient(ClusterNode node) : IControllers
+internal sealed class ControllerClient(NodeState node, ControllerRegistry controllers) : IControllers
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(50);
 
-    public IReadOnlyList<SingletonStatus> Status => node.Controllers?.Status() ?? [.. node.ControllerSetups.Select(setup => new SingletonStatus(setup.Plan.Name, "", 0, []))];
+    public IReadOnlyList<SingletonStatus> Status => controllers.Host?.Status() ?? [.. controllers.Setups.Select(setup => new SingletonStatus(setup.Plan.Name, "", 0, []))];
 
     public async Task<SwitchResult> SwitchAsync(string name, string to, long term, CancellationToken cancel = default)
     {
-        if (node.ControllerSetups.FirstOrDefault(s => s.Plan.Name == name)?.Plan is not { } plan)
+        if (controllers.Setups.FirstOrDefault(s => s.Plan.Name == name)?.Plan is not { } plan)
             throw new ArgumentException($"This node has no controller '{name}'; it has {(Status.Count == 0 ? "none" : string.Join(", ", Status.Select(s => s.Name)))}.", nameof(name));
-        if (node.Controllers is not { } host) return new SwitchResult(false, 0, $"{node.Options.Node.Name} is no member yet; ask again, or another node.");
+        if (controllers.Host is not { } host) return new SwitchResult(false, 0, $"{node.Name} is no member yet; ask again, or another node.");
         var isWritten = false;
         for (var since = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(since) < host.SwitchWithin; await Task.Delay(LookEvery, cancel).ConfigureAwait(false))
         {

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 
 namespace ActorCluster.Controller;
 
@@ -12,5 +12,5 @@ public sealed class ControllerOptions
     /// <summary>Which of them is wanted while several are up.</summary>
     public SingletonMode Mode { get; set; } = SingletonMode.Sticky;
 
-    internal ImmutableArray<string> HostList => ClusterOptions.Split(Hosts);
+    internal ImmutableArray<string> HostList => CommaList.Split(Hosts);
 }

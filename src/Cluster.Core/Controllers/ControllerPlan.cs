@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using ActorCluster.Common;
 using ActorCluster.Controller;
-using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Settings;
 
@@ -23,7 +23,7 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
     /// <summary>Members that may run it now, the one that should first.</summary>
     public ImmutableArray<Life> Succession(Roster roster, ControllerRow row)
     {
-        var order = Hosts.IsEmpty ? ClusterOptions.Split(roster.Live.Options.Failover.Prefer) : Hosts;
+        var order = Hosts.IsEmpty ? CommaList.Split(roster.Live.Options.Failover.Prefer) : Hosts;
         var hosts = roster.In.Where(l => row.Hosts.Contains(l.Id) && (Hosts.IsEmpty || Hosts.Contains(l.Name)))
             .OrderBy(TierOf).ThenBy(l => Hosts.IsEmpty && l.Has(Life.NoLan));
         return

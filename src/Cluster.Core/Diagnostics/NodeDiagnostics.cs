@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using ActorCluster.Common;
 using ActorCluster.Diagnosis;
 using ActorCluster.Membership;
-using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
@@ -15,9 +14,10 @@ namespace ActorCluster.Diagnostics;
 /// <param name="life">Its life, which is in.</param>
 /// <param name="store">Its store.</param>
 /// <param name="ownTypes">Regions that every node has. Those of the program may lack a coordinator for reasons that no new start mends.</param>
-/// <param name="settings">What is dangerous in its settings, with these members.</param>
+/// <param name="warnings">Those of its features.</param>
 /// <param name="log">Told each finding once.</param>
-internal sealed class NodeDiagnostics(ActorSystem system, NodeLife life, StoreAddress store, ImmutableArray<string> ownTypes, Func<IReadOnlyList<Life>, IEnumerable<string>> settings, ILogger log)
+internal sealed class NodeDiagnostics(
+    ActorSystem system, NodeLife life, StoreAddress store, ImmutableArray<string> ownTypes, Func<IEnumerable<string>> warnings, ILogger log)
 {
     /// <summary>In rounds without a coordinator. The oldest, which should have it, begins anew first: that may mend all others.</summary>
     private const int ToldAfter = 2, OldestAnewAfter = 3, AnewAfter = 6;
@@ -34,11 +34,14 @@ internal sealed class NodeDiagnostics(ActorSystem system, NodeLife life, StoreAd
     /// <summary>Warnings about settings that were logged at the start.</summary>
     public IReadOnlyList<string> Logged { get; init; } = [];
 
+    /// <summary>The application runs the cluster: only our regions are checked, and no node is restarted or downed.</summary>
+    public bool OnlyReports { get; init; }
+
     /// <summary>Of the last round, and what happens to writes right now; faults first.</summary>
     public ImmutableArray<Finding> Findings => [.. OfWrites.Union(_found.Where(f => f.Kind != Finding.WritesFail)).OrderByDescending(f => f.IsFault)];
 
     /// <summary>While the database does not answer at all, the node says that instead.</summary>
-    private IEnumerable<Finding> OfWrites => life.StoreFault is null ? WriteWatch.FindingsOf(store.Health) : [];
+    private IEnumerable<Finding> OfWrites => life.StoreFault is null ? store.Health.Findings() : [];
 
     /// <summary>Nothing keeps two owners from writing: rooms must write nothing.</summary>
     public bool IsUnfenced => _ofStore.Exists(static f => f.IsFault);
@@ -63,7 +66,7 @@ internal sealed class NodeDiagnostics(ActorSystem system, NodeLife life, StoreAd
         try { _ofStore = await line.ReadAsync(db => OfStoreAsync(new StoreChecks(db, store))).ConfigureAwait(false); }
         catch (StoreUnavailableException) { } // The life says so; what was found last stands.
         ImmutableArray<Finding> ofNode =
-            [.. OfWrites, .. ofRegions, .. settings([.. life.Roster.In.UnionBy([life.Self], l => l.Id)]).Concat(Logged).Select(Finding.OfSettings)];
+            [.. OfWrites, .. ofRegions, .. warnings().Concat(Logged).Select(Finding.OfSettings)];
         foreach (var news in _ofStore.Concat(ofNode).Except(_found).Where(f => !Logged.Contains(f.Text)))
             log.Found(news.IsFault ? LogLevel.Error : LogLevel.Warning, news.Text);
         _found = [.. _ofStore, .. ofNode];
@@ -88,15 +91,15 @@ internal sealed class NodeDiagnostics(ActorSystem system, NodeLife life, StoreAd
     {
         var members = life.Roster.In.ToList();
         var isOldest = members.FirstOrDefault()?.Id == life.Self.Id;
-        var orphans = await _regions.WithoutCoordinatorAsync().ConfigureAwait(false);
-        var twins = isOldest && members.Count > 1 ? await _regions.TwinsAsync(members).ConfigureAwait(false) : [];
+        var orphans = await _regions.WithoutCoordinatorAsync(IsChecked).ConfigureAwait(false);
+        var twins = isOldest && members.Count > 1 && !OnlyReports ? await _regions.TwinsAsync(members).ConfigureAwait(false) : [];
         var forgetting = await _regions.ForgettingAsync().ConfigureAwait(false);
         if (!IsCalm(members)) (orphans, twins) = ([], []);
         _orphans = orphans.ToDictionary(type => type, type => _orphans.GetValueOrDefault(type) + 1);
         var lasting = twins.Intersect(_twins).GroupBy(t => t with { Entity = "" }).Take(Finding.ToldMax).ToList();
         _twins = twins;
 
-        if (ownTypes.FirstOrDefault(type => _orphans.GetValueOrDefault(type) >= (isOldest ? OldestAnewAfter : AnewAfter)) is { } lost) BeginAnew($"its region {lost} finds no coordinator");
+        if (!OnlyReports && ownTypes.FirstOrDefault(type => _orphans.GetValueOrDefault(type) >= (isOldest ? OldestAnewAfter : AnewAfter)) is { } lost) BeginAnew($"its region {lost} finds no coordinator");
         // Nobody knows which of the two is right.
         foreach (var member in members.Where(m => lasting.Exists(t => t.Key.IsSameShard && (t.Key.First == m.Id || t.Key.Second == m.Id))).Reverse())
         {
@@ -106,13 +109,17 @@ internal sealed class NodeDiagnostics(ActorSystem system, NodeLife life, StoreAd
         return [.. forgetting, .. _orphans.Where(o => o.Value >= ToldAfter).Select(o => Orphan(o.Key)), .. lasting.Select(t => AliveTwice(t.Key, members))];
     }
 
+    private bool IsChecked(string type) => !OnlyReports || ownTypes.Contains(type);
+
     /// <summary>While members come, go or are not heard, regions are in disorder for reasons that pass.</summary>
     private bool IsCalm(List<Life> members) =>
         life.StoreFault is null && Cluster.Get(system).State is { Unreachable.IsEmpty: true } state
-        && state.Members.Count == members.Count && state.Members.All(m => m.Status == MemberStatus.Up && members.Exists(l => l.Is(m.UniqueAddress)));
+        && state.Members.All(m => m.Status == MemberStatus.Up)
+        && (OnlyReports || (state.Members.Count == members.Count && state.Members.All(m => members.Exists(l => l.Is(m.UniqueAddress)))));
 
     private Finding Orphan(string type) => new(Finding.NoCoordinator, ownTypes.Contains(type), $"The region {type} on {life.Self.Name} finds no coordinator, so no shard of it opens. "
-        + (ownTypes.Contains(type) ? "The node begins anew if that lasts." : "Start the region on every node of its role; if it is there, restart the oldest of them."));
+        + (OnlyReports ? "The oldest member must host it: give the feature a role that only the updated nodes have."
+        : ownTypes.Contains(type) ? "The node restarts if that lasts." : "Start the region on every node of its role; if it is there, restart the oldest of them."));
 
     /// <remarks>Names no entity: the status is open to everybody, and the names of rooms are not.</remarks>
     private static Finding AliveTwice(RegionChecks.Twin twin, List<Life> members) => new(Finding.AliveTwice, IsFault: true,

@@ -14,9 +14,9 @@ internal sealed class RegionChecks(ActorSystem system)
     private readonly ClusterSharding _sharding = ClusterSharding.Get(system);
 
     /// <summary>Entity types whose region here gets no answer from a coordinator.</summary>
-    public async Task<List<string>> WithoutCoordinatorAsync()
+    public async Task<List<string>> WithoutCoordinatorAsync(Func<string, bool> isChecked)
     {
-        var types = _sharding.ShardTypeNames.Order(StringComparer.Ordinal).ToList();
+        var types = _sharding.ShardTypeNames.Where(isChecked).Order(StringComparer.Ordinal).ToList();
         var answers = await Task.WhenAll(types.Select(type => AskAsync<CurrentRegions>(_sharding.ShardRegion(type), GetCurrentRegions.Instance))).ConfigureAwait(false);
         return [.. types.Where((_, i) => answers[i] is not { Regions.Count: > 0 })];
     }

@@ -18,12 +18,7 @@ internal sealed class StoreChecks(StoreSession db, StoreAddress store)
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
-    public async Task<HashSet<string>> TablesAsync() =>
-    [
-        .. await db.ReadAsync(
-            row => row.GetString(0),
-            store.IsPostgres ? "SELECT tablename FROM pg_tables WHERE schemaname = @schema" : "SELECT name FROM sqlite_master WHERE type = 'table'", ("schema", store.Schema)).ConfigureAwait(false),
-    ];
+    public Task<HashSet<string>> TablesAsync() => Migrations.TablesAsync(db, store);
 
     /// <summary>Tables that have lost their key, as by a copy of the rows alone. Quick.</summary>
     public async Task<List<Finding>> KeysAsync()

@@ -12,7 +12,7 @@ internal static partial class IniKeys
         for (var i = 0; i < lines.Length; i++)
         {
             var (line, number, column) = (lines[i].Trim(), i + 1, lines[i].Length - lines[i].TrimStart().Length + 1);
-            if (IsComment(line) || Section().IsMatch(line)) continue;
+            if (ForeignFile.IsComment(line) || Section().IsMatch(line)) continue;
             var parts = new List<string> { line };
             // A path of Windows may end with a backslash too.
             while (parts[^1].EndsWith('\\') && !WindowsPath().IsMatch(parts[^1]) && i + 1 < lines.Length)
@@ -25,8 +25,6 @@ internal static partial class IniKeys
             yield return new ForeignKey(entry.Groups["key"].Value, [Value(entry.Groups["key"].Value, entry.Groups["value"].Value)], file.Place(number, column));
         }
     }
-
-    public static bool IsComment(string line) => line.Trim() is "" or ['#' or '＃' or ';' or '!', ..] or ['/', '/', ..];
 
     private static string Value(string key, string text)
     {

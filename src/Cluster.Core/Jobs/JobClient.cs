@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using ActorCluster.Common;
-using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 
 /// <summary><see cref="IJobs"/> over this node.</summary>
-internal sealed class JobClient(ClusterNode node) : IJobs
+internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan askTimeout) : IJobs
 {
     private const int PauseFirstMs = 10, PauseLastMs = 1_000;
 
@@ -47,14 +47,14 @@ internal sealed class JobClient(ClusterNode node) : IJobs
     private async Task<JobIntake> IntakeAsync(CancellationToken cancel)
     {
         if (node.Life?.StoreFault is { } fault) throw new JobException($"The store does not answer: {fault}", false);
-        try { return await node.Duties.Intake.WaitAsync(node.Options.Limits.AskTimeout, cancel).ConfigureAwait(false); }
+        try { return await intake.WaitAsync(askTimeout, cancel).ConfigureAwait(false); }
         catch (TimeoutException) { throw new JobException("This node is no member yet.", false); }
     }
 
     private async Task<T> CallAsync<T>(bool writes, Func<JobTable, Task<T>> call, CancellationToken cancel)
     {
         await IntakeAsync(cancel).ConfigureAwait(false);
-        var line = node.Duties.Desk;
+        var line = node.AdminLine;
         try
         {
             var answer = writes ? line.WriteAsync(db => call(new(line.Store, db))) : line.ReadAsync(db => call(new(line.Store, db)));

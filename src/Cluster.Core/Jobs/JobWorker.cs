@@ -32,6 +32,7 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
     private int _onController;
     private long _lookedAt;
     private bool _isOffered;
+    private long _place;
 
     /// <summary>For the doctor; null for nothing.</summary>
     public string? Warning => _hung.Count == 0 ? null : $"Jobs on {life.Self.Name} go on although they were told to stop. Have RunAsync heed its CancellationToken, and restart the node.";
@@ -47,6 +48,11 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
         for (var pause = LookEvery; !stop.IsCancellationRequested;)
         {
             await Task.Yield(); // To the end of the pool's queue: a loop that always has work would keep its thread from the node's heartbeats.
+            if (life.Roster.Find(life.Self.Id) is { State: LifeState.In } self && self.Place != _place)
+            {
+                _place = self.Place;
+                _isOffered = false; // Its offer may have been deleted while it was taken for gone.
+            }
             if (life.IsStranded) _attempts.ForEach(attempt => attempt.Stop()); // Others run them again.
             try
             {
@@ -144,7 +150,7 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
         if (!attempt.Work.IsCompleted) _hung.Add(attempt.Work);
         var (ms, count) = _took.GetValueOrDefault(kind);
         _took[kind] = (ms + attempt.Took.TotalMilliseconds, count + 1);
-        meters.JobEnded(kind, end.State, attempt.Took);
+        meters.JobEnded(kind, $"{end.State}".ToLowerInvariant(), attempt.Took);
         if (end.State == JobState.Failed) Failed(_log, attempt.Work.Exception?.InnerException, kind, attempt.Key.Id, end.Text);
     }
 

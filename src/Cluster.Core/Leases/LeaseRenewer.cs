@@ -2,8 +2,6 @@ using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
-using ActorCluster.Persistence;
-using ActorCluster.Standalone;
 using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Coordination;
@@ -33,7 +31,7 @@ internal sealed class LeaseRenewer
 
     private LeaseRenewer(ActorSystem system)
     {
-        _store = system.Settings.Setup.Get<JournalStore>() is { HasValue: true } node ? node.Value.Address : StoreLocation.Of(StandaloneOptions.Of(system.Settings.Config).Store);
+        _store = StandaloneOptions.StoreOf(system);
         (_log, _ended) = (Logging.GetLogger(system, typeof(StoreLease)), system.WhenTerminated);
         _ = Task.Run(RunAsync);
     }

@@ -10,6 +10,15 @@ public sealed class StoreLease : Lease
     /// <summary>What <c>use-lease</c> and <see cref="LeaseProvider.GetLease"/> take.</summary>
     public const string ConfigPath = "actorcluster.lease";
 
+    /// <summary>The section at <see cref="ConfigPath"/>, which a node adds as a fallback.</summary>
+    internal static readonly string DefaultSettings = $$"""
+        {{ConfigPath}} {
+          lease-class = "{{typeof(StoreLease).AssemblyQualifiedName}}"
+          heartbeat-interval = 1s
+          heartbeat-timeout = 12s
+        }
+        """;
+
     private const int NameMax = 500; // PostgreSQL's index takes 2,700 bytes.
 
     private readonly LeaseRenewer _keeper;

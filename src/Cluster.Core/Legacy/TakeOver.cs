@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Data.Common;
 using System.Diagnostics;
 using System.Globalization;
 using ActorCluster.Hosting;
@@ -22,6 +21,7 @@ namespace ActorCluster.Legacy;
 /// <param name="log">For what was done.</param>
 /// <param name="time">By which former nodes are watched.</param>
 internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEntity> heir, Func<string, int, string> nameOf, Action<string> progress, ILogger log, TimeProvider time)
+    : IPreparationStep
 {
     private const int PageRows = 2_000;
     private static readonly string[] NeverKept = ["presence"];
@@ -43,7 +43,7 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
     /// <summary>Does all of it in the caller's transaction, in which our tables are there and nobody else prepares them.</summary>
     /// <returns>Null when done, or where there is nothing to do; else what has to pass first: undo the transaction, and try again.</returns>
     /// <exception cref="ClusterStartException">It cannot be done; one line says why.</exception>
-    public async Task<string?> RunAsync(StoreSession db)
+    public async Task<string?> AfterMigrationsAsync(StoreSession db)
     {
         if (await CopyOnceAsync(db).ConfigureAwait(false) is { } reason) return reason;
         var renamed = await db.ReadAsync(row => (Former: NameIn(row.GetString(0)), Id: NameIn(row.GetString(1))), $"SELECT former, id FROM {store.Table("ac_renamed")}").ConfigureAwait(false);
@@ -77,8 +77,9 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
     }
 
     /// <summary>The transaction is committed.</summary>
-    public async Task CommittedAsync(DbConnection connection)
+    public async Task CommittedAsync(StoreSession db)
     {
+        var connection = db.Connection;
         if (_done is null) return;
         _done();
         if (store.IsPostgres) return;
@@ -182,5 +183,12 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
             """).ConfigureAwait(false);
         if (found is not [var f] || f != (entities, entities, events, entities, 0))
             throw new ClusterStartException($"The former engine's store in {StoreLocation.Describe(store)} was not taken over whole: of {entities} entities with {events} events, the database finds {found[0]}. Nothing was changed. Check memory and disk, and tell us.");
+    }
+
+    /// <summary>A new database must hold all of Unicode. One of the former engine is taken as it is.</summary>
+    async Task IPreparationStep.BeforeMigrationsAsync(StoreSession db)
+    {
+        if (!store.IsPostgres || await Migrations.ExistsAsync(db, store, "ac_cluster").ConfigureAwait(false)) return;
+        if (!await new FormerStore(store, db).IsThereAsync().ConfigureAwait(false)) await PostgresFitness.ExpectUnicodeAsync(db, store).ConfigureAwait(false);
     }
 }

@@ -1,4 +1,3 @@
-using ActorCluster.Common;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using ActorCluster.Hosting;
+using ActorCluster.Common;
 
 namespace ActorCluster.Media;
 
@@ -29,5 +29,5 @@ public sealed class MediaOptions
 
     internal bool IsOn => Janus.Length > 0 || Sockets.Length > 0;
 
-    internal ImmutableArray<string> IceServerList => ClusterOptions.Split(IceServers);
+    internal ImmutableArray<string> IceServerList => CommaList.Split(IceServers);
 }

@@ -10,4 +10,7 @@ internal interface INodeView
 
     /// <summary>Members that are up, the oldest first.</summary>
     ImmutableArray<ChatNode> Nodes { get; }
+
+    /// <summary>The name of a node that does not announce a capability; null if all do.</summary>
+    string? MemberWithout(string capability) => null;
 }

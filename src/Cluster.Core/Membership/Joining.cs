@@ -1,5 +1,4 @@
 using ActorCluster.Common;
-using ActorCluster.Hosting;
 using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
@@ -9,7 +8,7 @@ namespace ActorCluster.Membership;
 /// <summary>Carries out what <see cref="JoinStep"/> decides, until this node is a member.</summary>
 /// <remarks>Not thread-safe, but for <see cref="WaitsFor"/>.</remarks>
 internal sealed class Joining(
-    ActorSystem system, Cluster cluster, MembershipTable place, Life self, SharedSettings settings, IReadOnlyList<string> secretMarks, ClusterOptions options,
+    ActorSystem system, Cluster cluster, MembershipTable place, Life self, SharedSettings settings, IReadOnlyList<string> secretMarks, RuntimeOptions options,
     Task warm, StoreOrigin origin) : IJoining
 {
     /// <summary>A member that does not let this node in within that time is asked again, or another one.</summary>

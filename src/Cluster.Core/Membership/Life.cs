@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using ActorCluster.Common;
-using ActorCluster.Hosting;
 using ActorCluster.Settings;
 using Akka.Cluster;
 
@@ -87,13 +86,13 @@ internal sealed record Life
         Roles = string.Join(',', cluster.SelfRoles.Order(StringComparer.Ordinal)),
     };
 
-    /// <summary>With what a node announces of itself.</summary>
-    public Life With(ClusterOptions options) => this with
+    /// <summary>With what a node announces of itself. Capabilities travel among the roles, where older releases pass over them.</summary>
+    public Life With(RuntimeOptions options, IEnumerable<string> capabilities) => this with
     {
         Url = options.Node is { DisableLan: true, IsListed: false, Clients.Length: > 0 }
             && LanAddress.Is(new Uri(options.Node.Clients).IdnHost) ? "" : options.Node.Clients,
         Description = OneLine.Of(options.Descriptions.GetValueOrDefault(Name, ""), 200),
-        Roles = options.Node.DisableLan ? $"{Roles},{NoLan}".TrimStart(',') : Roles,
+        Roles = string.Join(',', [.. CommaList.Split(Roles), .. options.Node.DisableLan ? [NoLan] : (string[])[], .. capabilities]),
         Zone = options.Node.Zone,
         Capacity = options.Node.Capacity,
     };

@@ -51,6 +51,16 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         return true;
     });
 
+    /// <summary>Deletes this incarnation's row if others have marked it as gone, so that it can register again.</summary>
+    /// <exception cref="StoreUnavailableException">The database did not answer.</exception>
+    public Task ForgetSelfAsync() => CallAsync(async db =>
+    {
+        await using var transaction = await BeginAsync(db).ConfigureAwait(false);
+        await db.RunAsync($"DELETE FROM {Lives} WHERE id = @id AND state <> 'Starting'", ("id", Self!.Id)).ConfigureAwait(false);
+        await transaction.CommitAsync().ConfigureAwait(false);
+        return true;
+    });
+
     /// <summary>Raises the pulse and reads all rows.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; the pulse may have been written.</exception>
     public Task<Roster> BeatAsync() => CallAsync(async db =>

@@ -40,7 +40,9 @@ internal sealed class NodeLife : IAsyncDisposable
     private long _pulse;
     private string _timeline = "";
     private Task _loop = Task.CompletedTask;
+    private bool _isStarted;
     private bool _isRegistered;
+    private int _isDisposed;
 
     /// <param name="system">Whose cluster this life joins.</param>
     /// <param name="place">Of this life alone; ended with it.</param>
@@ -63,6 +65,12 @@ internal sealed class NodeLife : IAsyncDisposable
 
     /// <summary>All members register before they join, so one without a row uses another database and is downed.</summary>
     public bool AdmitsOnlyRegistered { get; init; }
+
+    /// <summary>
+    /// The application's resolver decides who is a member. This incarnation downs nobody, and registers again if its row is lost or
+    /// marked as gone while Akka.Cluster still counts it.
+    /// </summary>
+    public bool FollowsAkka => _joining is Following;
 
     /// <summary>Ends when this node is a member, by the actor system's word and the store's; never if it may not be one.</summary>
     public Task Joined => _joined.Task;
@@ -93,8 +101,11 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <summary>The store may have lost what was acknowledged: nobody's memory may be ahead of it.</summary>
     public event Action? StoreWentBack;
 
+    /// <summary>A second call does nothing.</summary>
     public void Start()
     {
+        if (_isStarted) return;
+        _isStarted = true;
         ThreadPoolGuard.Start();
         _loop = Task.Run(RunAsync);
     }
@@ -123,6 +134,7 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <summary>Says in the store that this life has ended, and gives up its lock. To be called when its actor system is no member any more.</summary>
     public async ValueTask DisposeAsync()
     {
+        if (Interlocked.Exchange(ref _isDisposed, 1) == 1) return;
         _leaving = true;
         _ended.TrySetResult(new NodeEnd(ExitCodes.Left, InGoodOrder, BeginsAnew: false));
         Wake();
@@ -184,7 +196,9 @@ internal sealed class NodeLife : IAsyncDisposable
             roster = await Place.BeatAsync().ConfigureAwait(false);
             ReadAt = askedAt;
             LookBack(roster);
-            if (Gone(roster) is { } end) End(end);
+            if (FollowsAkka && _cluster.SelfMember.Status == MemberStatus.Down) End(new NodeEnd(ExitCodes.Down, "Akka.Cluster has downed it", BeginsAnew: true));
+            else if (FollowsAkka && Gone(roster) is not null) return await RegisterAgainAsync().ConfigureAwait(false);
+            else if (Gone(roster) is { } end) End(end);
             else if (!_ended.Task.IsCompleted) roster = await JudgeAsync(roster).ConfigureAwait(false);
             StoreAnswered();
         }
@@ -195,10 +209,10 @@ internal sealed class NodeLife : IAsyncDisposable
         _roster = roster;
         foreach (var old in _suspects.Where(s => Stopwatch.GetElapsedTime(s.Value) >= DoubtMax)) _suspects.TryRemove(old);
         if (_ended.Task.IsCompleted) return Beat;
-        var waits = _departures.Act(roster, Now);
+        var waits = !FollowsAkka && _departures.Act(roster, Now);
         if (AdmitsOnlyRegistered && _joined.Task.IsCompleted)
             foreach (var stranger in _departures.DownStrangers(members, roster)) _log.Stranger(stranger.ToString());
-        if (!_joined.Task.IsCompleted && !_leaving)
+        if (!_leaving && (!_joined.Task.IsCompleted || (FollowsAkka && roster.Find(Self.Id)?.State != LifeState.In)))
         {
             try { return await JoinAsync(roster).ConfigureAwait(false); }
             catch (StoreUnavailableException away) { return StoreMissed(away); }
@@ -206,6 +220,15 @@ internal sealed class NodeLife : IAsyncDisposable
         // Sides are a second apart, so a look each second would leave their order to chance.
         waits |= roster.In.Any(l => _judge.Watch.UnheardFor(l) is not null || _judge.Watch.StillFor(l) > 2 * Beat);
         return IsInDoubt(roster) ? BeatInDoubt * Math.Clamp(roster.In.Count() / 4, 1, 5) : waits ? Beat / 4 : Beat;
+    }
+
+    private async Task<TimeSpan> RegisterAgainAsync()
+    {
+        _log.RegistersAgain();
+        await Place.ForgetSelfAsync().ConfigureAwait(false);
+        _isRegistered = false;
+        _pulse = 0;
+        return BeatInDoubt;
     }
 
     private static TimeSpan Now => Stopwatch.GetElapsedTime(0);
@@ -232,7 +255,8 @@ internal sealed class NodeLife : IAsyncDisposable
     {
         foreach (var expected in _expected.Where(_expected.TryRemove)) _judge.Watch.Expect(expected.Key);
         var verdicts = _judge.Look(roster, IsHeard, IsSuspect, Now);
-        if (_judge.Stops is { } why && !_leaving) End(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true));
+        if (FollowsAkka) verdicts = [.. verdicts.Select(v => (v.Life, Following.Allowed(v.Reasons, Following.IsMember(_cluster, v.Life))))];
+        else if (_judge.Stops is { } why && !_leaving) End(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true));
         if (!_joined.Task.IsCompleted && _joining.HoldsVerdicts(Now)) return Told(roster);
         var changed = false;
         var me = roster.Find(Self.Id)!;

@@ -70,4 +70,7 @@ internal static partial class NodeLog
 
     [LoggerMessage(1023, LogLevel.Information, "Retention has removed {Events} events from {Rooms} rooms")]
     public static partial void Expired(this ILogger log, long events, int rooms);
+
+    [LoggerMessage(1024, LogLevel.Information, "The database does not list this node as a member, but Akka.Cluster does. The node registers again")]
+    public static partial void RegistersAgain(this ILogger log);
 }

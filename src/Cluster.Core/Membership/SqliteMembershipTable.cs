@@ -24,14 +24,6 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
         return (file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true)!).FullName + ".lives";
     }
 
-    /// <summary>A full path with all symbolic links resolved, those of its folders too.</summary>
-    public static string RealPathOf(string path)
-    {
-        var entry = new FileInfo(path);
-        if (entry.LinkTarget is not null) return RealPathOf(entry.ResolveLinkTarget(returnFinalTarget: true)!.FullName.TrimEnd(Path.DirectorySeparatorChar));
-        return entry.DirectoryName is { } folder ? Path.Combine(RealPathOf(folder), entry.Name) : entry.FullName;
-    }
-
     public static string LockOf(StoreAddress store, long life) => Path.Combine(FolderOf(store), life.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
 
     /// <remarks>Writes at once, so that nobody else decides meanwhile.</remarks>

@@ -7,20 +7,26 @@ namespace ActorCluster.Membership;
 
 /// <summary>Makes tokens that say something and prove that a node of this cluster said it: HMAC-SHA256 under a key derived from the cluster secret.</summary>
 /// <remarks>Any node makes them and any node checks them; nothing is kept. While the secret is rotated, those of both secrets are good. What they say can be read by whoever has them.</remarks>
-/// <param name="secrets">The first one makes.</param>
+/// <param name="secrets">The first one signs. While there is none yet, no token is valid.</param>
 /// <param name="purpose">A token for one is none for another.</param>
-internal sealed class TokenSeal(ImmutableArray<string> secrets, string purpose)
+internal sealed class TokenSeal(Func<ImmutableArray<string>> secrets, string purpose)
 {
     private const int MarkBytes = 32;
 
-    private readonly ImmutableArray<byte[]> _keys =
-        [.. secrets.Select(s => HKDF.DeriveKey(HashAlgorithmName.SHA256, Encoding.UTF8.GetBytes(s), MarkBytes, info: Encoding.ASCII.GetBytes(purpose)))];
+    private volatile byte[][] _keys = [];
+
+    public TokenSeal(ImmutableArray<string> secrets, string purpose)
+        : this(() => secrets, purpose)
+    {
+    }
+
+    private byte[][] Keys => _keys.Length > 0 ? _keys : _keys = [.. secrets().Select(KeyOf)];
 
     public string Seal(ReadOnlySpan<byte> said)
     {
         var token = new byte[said.Length + MarkBytes];
         said.CopyTo(token);
-        HMACSHA256.HashData(_keys[0], said, token.AsSpan(said.Length));
+        HMACSHA256.HashData(Keys[0], said, token.AsSpan(said.Length));
         return Base64Url.EncodeToString(token);
     }
 
@@ -30,6 +36,9 @@ internal sealed class TokenSeal(ImmutableArray<string> secrets, string purpose)
         byte[] bytes;
         try { bytes = Base64Url.DecodeFromChars(token); }
         catch (FormatException) { return null; }
-        return bytes.Length >= MarkBytes && _keys.Any(key => CryptographicOperations.FixedTimeEquals(HMACSHA256.HashData(key, bytes.AsSpan(..^MarkBytes)), bytes.AsSpan(^MarkBytes..))) ? bytes[..^MarkBytes] : null;
+        return bytes.Length >= MarkBytes && Keys.Any(key => CryptographicOperations.FixedTimeEquals(HMACSHA256.HashData(key, bytes.AsSpan(..^MarkBytes)), bytes.AsSpan(^MarkBytes..))) ? bytes[..^MarkBytes] : null;
     }
+
+    private byte[] KeyOf(string secret) =>
+        HKDF.DeriveKey(HashAlgorithmName.SHA256, Encoding.UTF8.GetBytes(secret), MarkBytes, info: Encoding.ASCII.GetBytes(purpose));
 }

@@ -5,9 +5,7 @@ using System.Text;
 using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Events;
-using ActorCluster.Hosting;
 using ActorCluster.Membership;
-using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Notifications;
@@ -72,7 +70,7 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
         // Failed writes and damage are seen only by the nodes that meet them, so each of those tells.
         string? Trouble() => life.StoreFault is { } fault
             ? $"The store does not answer {node}: {OneLine.Of(fault)}"
-            : WriteWatch.FindingsOf(line.Store.Health).Select(finding => $"{node}: {OneLine.Of(finding.Text)}").FirstOrDefault();
+            : line.Store.Health.Findings().Select(finding => $"{node}: {OneLine.Of(finding.Text)}").FirstOrDefault();
     }
 
     private async Task TellAsync(IChannel channel, CancellationToken stop)
@@ -122,5 +120,5 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
     private Task<List<ClusterEvent>> UntoldAsync(IChannel channel, int most) =>
         line.ReadAsync(db => new EventTable(line.Store, db).UntoldAsync(channel.Bit, KindsOf(channel), WorthTellingFor, most));
 
-    private static IEnumerable<string> KindsOf(IChannel channel) => ClusterOptions.Split(channel.Events.ToLowerInvariant());
+    private static IEnumerable<string> KindsOf(IChannel channel) => CommaList.Split(channel.Events.ToLowerInvariant());
 }

@@ -5,7 +5,6 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using ActorCluster.Common;
 using ActorCluster.Events;
-using ActorCluster.Hosting;
 using ActorCluster.Membership;
 
 namespace ActorCluster.Notifications;
@@ -34,7 +33,7 @@ public sealed class NotifyOptions
         if (Gather < TimeSpan.Zero || Gather > TimeSpan.FromHours(1)) yield return $"Gather is {Gather}; give 00:00:00 to 01:00:00.";
         if (Pause < TimeSpan.FromSeconds(1) || Pause > TimeSpan.FromHours(1)) yield return $"Pause is {Pause}; give 00:00:01 to 01:00:00.";
         foreach (var (key, events) in new[] { (nameof(Mail), Mail.Events), (nameof(Webhook), Webhook.Events) })
-            if (ClusterOptions.Split(events.ToLowerInvariant()).Except(ClusterEvent.Kinds).Any()) yield return $"{key}:Events is '{events}'; give some of {string.Join(", ", ClusterEvent.Kinds)}.";
+            if (CommaList.Split(events.ToLowerInvariant()).Except(ClusterEvent.Kinds).Any()) yield return $"{key}:Events is '{events}'; give some of {string.Join(", ", ClusterEvent.Kinds)}.";
     }
 }
 

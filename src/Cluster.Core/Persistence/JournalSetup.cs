@@ -17,10 +17,14 @@ internal static class JournalSetup
     /// <summary>The snapshots that belong to it.</summary>
     public const string Snapshots = "akka.persistence.snapshot-store.actorcluster";
 
-    /// <summary>Adds both to a system, as its defaults unless the program has set others. The tables must be there: <see cref="JournalSchema"/>.</summary>
-    public static AkkaConfigurationBuilder WithClusterJournal(this AkkaConfigurationBuilder akka, StoreAddress store)
+    /// <summary>Makes ours the default plugins. It stands behind the application's settings.</summary>
+    private const string AsDefaults = $"akka.persistence {{ journal.plugin = \"{Journal}\", snapshot-store.plugin = \"{Snapshots}\" }}";
+
+    /// <summary>Adds both plugins to a system. The tables must exist: <see cref="JournalSchema"/>.</summary>
+    public static AkkaConfigurationBuilder WithClusterJournal(this AkkaConfigurationBuilder akka, JournalStore journal, bool asDefaults)
     {
-        akka.AddHocon(Config(store), HoconAddMode.Append).AddSetup(new JournalStore(store));
+        var store = journal.Address;
+        akka.AddHocon(asDefaults ? Config(store) : Plugins(store), HoconAddMode.Append).AddSetup(journal);
         var options = akka.Setups.OfType<MultiDataOptionsSetup>().FirstOrDefault();
         if (options is null) akka.AddSetup(options = new MultiDataOptionsSetup());
         AddTo(options, store);
@@ -36,7 +40,9 @@ internal static class JournalSetup
     }
 
     /// <summary>Its settings, to stand behind the program's.</summary>
-    public static Config Config(StoreAddress store)
+    public static Config Config(StoreAddress store) => ConfigurationFactory.ParseString(AsDefaults).WithFallback(Plugins(store));
+
+    private static Config Plugins(StoreAddress store)
     {
         var schema = store.IsPostgres ? $"schema-name = \"{store.Schema.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"" : "";
         var reads = store.IsPostgres ? "unspecified" : "read-uncommitted"; // Else SQLite would ask for the right to write.
@@ -44,7 +50,6 @@ internal static class JournalSetup
             $$"""
             akka.persistence {
               journal {
-                plugin = "{{Journal}}"
                 actorcluster {
                   class = "{{typeof(ClusterJournal).AssemblyQualifiedName}}"
                   plugin-id = "{{Journal}}"
@@ -78,7 +83,6 @@ internal static class JournalSetup
                 }
               }
               snapshot-store {
-                plugin = "{{Snapshots}}"
                 actorcluster {
                   class = "{{typeof(ClusterSnapshots).AssemblyQualifiedName}}"
                   plugin-id = "{{Snapshots}}"

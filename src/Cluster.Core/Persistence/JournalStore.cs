@@ -24,13 +24,15 @@ internal sealed class JournalStore : Setup
     public Task WriteAsync(StoreWork work) => Address.Reach() is { IsCompletedSuccessfully: false } reached ? WriteLaterAsync(reached, work) : Writer.WriteAsync(work);
 
     /// <summary>The one of a system that <see cref="JournalSetup"/> has set up.</summary>
-    public static JournalStore Of(ActorSystem system)
+    public static JournalStore Of(ActorSystem system) => system.Settings.Setup.Get<JournalStore>().Value.EndingWith(system);
+
+    /// <summary>Has the writer and the connections closed when the actor system ends.</summary>
+    public JournalStore EndingWith(ActorSystem system)
     {
-        var store = system.Settings.Setup.Get<JournalStore>().Value;
-        if (store._writer.IsValueCreated) return store;
-        system.RegisterOnTermination(store.Writer.Dispose);
-        system.RegisterOnTermination(store.Address.Postgres.Dispose);
-        return store;
+        if (_writer.IsValueCreated) return this;
+        system.RegisterOnTermination(Writer.Dispose);
+        system.RegisterOnTermination(Address.Postgres.Dispose);
+        return this;
     }
 
     private async Task WriteLaterAsync(Task reached, StoreWork work)

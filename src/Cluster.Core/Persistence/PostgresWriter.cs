@@ -36,7 +36,7 @@ internal sealed class PostgresWriter : IStoreWriter
             StoreQueue.Tell([.. writes.OfType<EventsWork>()]); // Nobody's message waits for what is only noted, such as who has read how far.
             List<StatementWork> notes = [.. writes.OfType<StatementWork>()];
             await RunAsync(lane, notes).ConfigureAwait(false);
-            store.Health.CommitEnded(writes);
+            store.Health.CommitEnded(StoreWork.FailureIn(writes));
             StoreQueue.Tell([.. notes]);
         }
 

@@ -40,7 +40,7 @@ internal sealed class SqliteWriter : IStoreWriter
             if (_queue.Take() is not { } writes) break;
             _store.Health.CommitBegins();
             Write(writes);
-            _store.Health.CommitEnded(writes);
+            _store.Health.CommitEnded(StoreWork.FailureIn(writes));
             StoreQueue.Tell(writes);
         }
         Close();

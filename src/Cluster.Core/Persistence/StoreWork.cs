@@ -19,6 +19,10 @@ internal abstract class StoreWork(CancellationToken cancel)
     /// <summary>How much of a commit it takes.</summary>
     public abstract int Rows { get; }
 
+    /// <summary>The first failure that is the database's, and not another owner's write.</summary>
+    public static Exception? FailureIn(List<StoreWork> writes) =>
+        writes.Find(write => write.Failure is not (null or JournalConflictException))?.Failure;
+
     /// <summary>Ends <see cref="Done"/>, and runs what waits for it.</summary>
     public void Tell()
     {

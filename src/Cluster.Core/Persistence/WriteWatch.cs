@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using ActorCluster.Diagnosis;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
@@ -13,17 +12,6 @@ internal sealed class WriteWatch(JournalStore journal, string node, ILogger log)
     private const int ProbeBytes = 128 * 1024;
 
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(250);
-
-    public static IEnumerable<Finding> FindingsOf(StoreHealth health)
-    {
-        if (health.WriteFault is { } fault)
-        {
-            yield return new Finding(
-                Finding.WritesFail, IsFault: true, $"Messages cannot be stored: {fault}. Check the database's free disk space, and that it takes writes.");
-        }
-
-        if (health.Damage is { } damage) yield return Finding.OfDamage(damage);
-    }
 
     public async Task RunAsync(CancellationToken stop)
     {

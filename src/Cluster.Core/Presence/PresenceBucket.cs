@@ -18,6 +18,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     private readonly string _bucket;
     private readonly PresenceStore _store;
     private readonly TimeProvider _time;
+    private readonly Func<Member, bool> _mayHoldUsers;
     private readonly long _life = Random.Shared.NextInt64(1, long.MaxValue);
     private readonly PresenceDirectory _directory = new();
     private readonly Dictionary<string, PresenceSaid> _said = new(StringComparer.Ordinal);
@@ -28,7 +29,17 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     private bool _isLoaded;
     private readonly Queue<(PresenceQuestion Question, IActorRef Asker)> _waiting = new();
 
-    public PresenceBucket(string bucket, PresenceStore store, TimeProvider time) => (_bucket, _store, _time) = (bucket, store, time);
+    /// <param name="bucket">Its name.</param>
+    /// <param name="store">Keeps what users say of themselves.</param>
+    /// <param name="time">For timeouts and for when a user was last seen.</param>
+    /// <param name="mayHoldUsers">Which members are asked. Others of the application's cluster could not read the question.</param>
+    public PresenceBucket(string bucket, PresenceStore store, TimeProvider time, Func<Member, bool> mayHoldUsers)
+    {
+        _bucket = bucket;
+        _store = store;
+        _time = time;
+        _mayHoldUsers = mayHoldUsers;
+    }
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -41,6 +52,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     {
         foreach (var member in _cluster.State.Members.Where(m => m.Status is MemberStatus.Up or MemberStatus.Leaving && !_cluster.State.Unreachable.Contains(m)))
         {
+            if (!_mayHoldUsers(member)) continue;
             _unheard.Add(member.UniqueAddress);
             Context.ActorSelection(PresenceRegion.HolderOn(member.Address)).Tell(new PresenceRequest(_bucket));
         }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorCluster.Sharding;
 using Akka.Actor;
+using Akka.Cluster;
 using Akka.Cluster.Sharding;
 using Akka.Util;
 
@@ -23,15 +24,16 @@ internal static class PresenceRegion
     private static readonly TimeSpan PassivateAfter = TimeSpan.FromMinutes(2); // Nodes that hold somebody say so more often.
 
     /// <summary>Starts this node's region, or its proxy where the node has not the role. Call it once the node is a member.</summary>
-    public static Task<IActorRef> StartAsync(ActorSystem system, string? role, PresenceStore store, IShardAllocationStrategy? placement = null, TimeProvider? time = null) => ShardRegions.StartAsync(
-        system,
-        TypeName,
-        bucket => Props.Create<PresenceBucket>(bucket, store, time ?? TimeProvider.System),
-        HashCodeMessageExtractor.Create(Shards, message => (message as IPresenceMessage)?.Bucket),
-        role,
-        PassivateAfter,
-        StopBucket.Instance,
-        placement);
+    public static Task<IActorRef> StartAsync(
+        ActorSystem system, RegionPlan plan, PresenceStore store, IShardAllocationStrategy? placement = null, Func<Member, bool>? mayHoldUsers = null) =>
+        ShardRegions.StartAsync(
+            system,
+            plan,
+            bucket => Props.Create<PresenceBucket>(bucket, store, TimeProvider.System, mayHoldUsers ?? (static _ => true)),
+            HashCodeMessageExtractor.Create(Shards, message => (message as IPresenceMessage)?.Bucket),
+            PassivateAfter,
+            StopBucket.Instance,
+            placement);
 
     /// <summary>The bucket of a user.</summary>
     public static string BucketOf(string user) => ((uint)MurmurHash.StringHash(user) % Buckets).ToString(CultureInfo.InvariantCulture);

@@ -1,3 +1,4 @@
+using ActorCluster.Lifecycle;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
@@ -42,6 +43,20 @@ internal sealed class HostException(HostFailure kind, string message) : Exceptio
     public static HostException OfStore(Exception cause) => StoreErrors.Permanent(cause) is { } why
         ? new HostException(HostFailure.Faulted, why)
         : new HostException(HostFailure.StoreUnavailable, $"The store does not answer: {cause.Message}");
+
+    /// <summary>Awaits a call as a readiness probe; null if it was answered.</summary>
+    public static async Task<ProbeFailure?> ProbeAsync(Task call)
+    {
+        try
+        {
+            await call.ConfigureAwait(false);
+            return null;
+        }
+        catch (HostException failure)
+        {
+            return new ProbeFailure($"its rooms do not answer yet: {failure.Message}", failure.Kind == HostFailure.StoreUnavailable);
+        }
+    }
 
     /// <summary>The same command may be sent again.</summary>
     public bool IsRetryable => Kind is HostFailure.Busy or HostFailure.Unavailable or HostFailure.StoreUnavailable or HostFailure.Timeout or HostFailure.OutOfOrder;

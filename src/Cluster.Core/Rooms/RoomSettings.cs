@@ -15,9 +15,6 @@ internal sealed record RoomSettings
     /// <summary>Most events of a room; zero keeps any number.</summary>
     public long JournalRows { get; init; } = 1_000_000;
 
-    /// <summary>Only nodes of this role host rooms and presence; null: all do.</summary>
-    public string? Role { get; init; }
-
     /// <summary>Most unanswered calls of this node to one room.</summary>
     public int CallsPerRoomMax { get; init; } = 1_024;
 

@@ -15,13 +15,9 @@ internal static class AkkaDefaults
     public static Config For(ClusterOptions options)
     {
         _ = NodeLink.TryParse(options.Node.Link, out var link);
-        var roles = string.Join(", ", ClusterOptions.Split(options.Node.Roles).Select(r => $"\"{r.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\""));
+        var roles = string.Join(", ", CommaList.Split(options.Node.Roles).Select(r => $"\"{r.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\""));
         return ConfigurationFactory.ParseString(string.Create(CultureInfo.InvariantCulture, $$"""
-            {{StoreLease.ConfigPath}} {
-              lease-class = "{{typeof(StoreLease).AssemblyQualifiedName}}"
-              heartbeat-interval = 1s
-              heartbeat-timeout = 12s
-            }
+            {{StoreLease.DefaultSettings}}
             akka {
               actor.provider = cluster
               loggers = ["{{typeof(LoggerFactoryLogger).AssemblyQualifiedName}}"]

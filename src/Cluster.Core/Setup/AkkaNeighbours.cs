@@ -1,3 +1,4 @@
+using ActorCluster.Lifecycle;
 using ActorCluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
@@ -11,7 +12,7 @@ namespace ActorCluster.Hosting;
 /// <summary>Makes a node work whatever stands before or after it in <c>AddAkka</c>.</summary>
 internal static class AkkaNeighbours
 {
-    public const string SeedNodes = "akka.cluster.seed-nodes";
+    private const string SeedNodes = OwnClusterFeature.SeedNodes;
 
     /// <summary>To be called when the node is added, and again when all others have been. Returns warnings.</summary>
     public static IEnumerable<string> Settle(AkkaConfigurationBuilder akka)

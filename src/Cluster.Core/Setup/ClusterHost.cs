@@ -3,24 +3,25 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text.Json;
 using ActorCluster.Common;
+using ActorCluster.Lifecycle;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Runs a program whose node begins anew when the others had to declare it out, as after a long freeze or a cut.</summary>
+/// <summary>Runs an application whose node rejoins after it was downed, as after a long pause or a network partition.</summary>
 public static class ClusterHost
 {
     private static readonly TimeSpan SteadyAfter = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(30);
 
-    /// <summary>Runs what the program builds, and builds it again for each new life of its node.</summary>
+    /// <summary>Runs what the program builds, and builds it again for each new incarnation of its node.</summary>
     /// <param name="args">The command line, handed on.</param>
-    /// <param name="build">Builds the whole host: actors of the program's own must begin anew too.</param>
+    /// <param name="build">Builds the whole host: actors of the program's own must restart too.</param>
     /// <returns>
-    /// The exit code: 0 stopped in good order; 64 refused at start, one line on the error stream for each fault; 70 a broken invariant; 75 declared out, with <c>Cluster:OnDown</c> on <c>Exit</c>;
-    /// 76 without the store for too long; 78 another store.
+    /// The exit code: 0 stopped gracefully; 64 rejected at start, one line on the error stream for each fault; 70 a broken invariant; 75 downed, with <c>Cluster:OnDown</c> on <c>Exit</c>;
+    /// 76 without the database for too long; 78 another database.
     /// </returns>
     public static Task<int> RunAsync(string[] args, Func<string[], IHost> build) => RunAsync(args, build, CancellationToken.None);
 
@@ -41,8 +42,8 @@ public static class ClusterHost
             {
                 var host = build(args);
                 toldToStop = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
-                node = ClusterNode.Of(host.Services.GetRequiredService<AkkaConfigurationBuilder>());
-                if (NodeLink.FaultOf(node.Options.Node.Link) is { } taken) throw new ClusterStartException(taken);
+                node = CoreFeatures.Of(host.Services.GetRequiredService<AkkaConfigurationBuilder>());
+                if (node.State.OwnsCluster && NodeLink.FaultOf(node.State.Options.Node.Link) is { } taken) throw new ClusterStartException(taken);
                 await host.RunAsync(stopped.Token).ConfigureAwait(false);
             }
             catch (ClusterStartException refused)
@@ -50,7 +51,7 @@ public static class ClusterHost
                 await Console.Error.WriteLineAsync(refused.Message).ConfigureAwait(false);
                 return refused.ExitCode;
             }
-            catch (Exception cause) when (node?.End is not null || stopped.IsCancellationRequested || (cause is OperationCanceledException && toldToStop.IsCancellationRequested))
+            catch (Exception cause) when (node?.State.End is not null || stopped.IsCancellationRequested || (cause is OperationCanceledException && toldToStop.IsCancellationRequested))
             {
                 // The end says more than what broke on the way to it.
             }
@@ -74,10 +75,10 @@ public static class ClusterHost
             }
             finally
             {
-                if (node is not null) await node.StopAsync().ConfigureAwait(false);
+                if (node is not null) await node.Stages.StopAsync().ConfigureAwait(false);
             }
-            if (node?.End is not { } end || stopped.IsCancellationRequested) return ExitCodes.Left;
-            if (!end.BeginsAnew || node.Options.OnDown == OnDown.Exit) return end.ExitCode;
+            if (node?.State.End is not { } end || stopped.IsCancellationRequested) return ExitCodes.Left;
+            if (!end.BeginsAnew || node.Get<OptionsFeature>().Options.OnDown == OnDown.Exit) return end.ExitCode;
             pause = Stopwatch.GetElapsedTime(since) >= SteadyAfter ? TimeSpan.Zero : TimeSpan.FromSeconds(Math.Clamp(2 * pause.TotalSeconds, 0.5, PauseMax.TotalSeconds));
             await Task.Delay(pause, stopped.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (stopped.IsCancellationRequested) return ExitCodes.Left;

@@ -1,13 +1,14 @@
-using ActorCluster.Backups;
+using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Conferences;
-using ActorCluster.Persistence;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
+using ActorCluster.Sharding;
+using ActorCluster.Storage;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Hosting;
 
@@ -15,18 +16,20 @@ namespace ActorCluster.Hosting;
 public static class ClusterNodeExtensions
 {
     /// <summary>
-    /// Gives the actor system all that a node needs: links that are encrypted by <c>Cluster:Secret</c>, a place to meet other nodes in the store, and fail-over. Call it first: what is added after it
-    /// starts when the node is a member.
+    /// Lets ActorCluster run the cluster: discovery through the database, links encrypted with <c>Cluster:Secret</c>, downing and a journal.
+    /// Call it first; actors that are added after it start when the node is a member.
     /// </summary>
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
     /// <param name="section">The settings, usually <c>Configuration.GetSection("Cluster")</c>.</param>
     /// <param name="defaults">Values of the program's own, which the section may change.</param>
-    /// <exception cref="ClusterStartException">Settings cannot be; one line for each.</exception>
+    /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
     /// <remarks>Sets <c>akka.*</c> keys only where the program has not: its own values win.</remarks>
     public static AkkaConfigurationBuilder WithClusterNode(this AkkaConfigurationBuilder akka, IConfigurationSection section, Action<ClusterOptions>? defaults = null)
     {
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(section);
+        ClusterNode.ExpectNone(akka, nameof(WithClusterNode));
+
         var options = new ClusterOptions();
         defaults?.Invoke(options);
         var imported = NodeImport.Read(options, section);
@@ -36,42 +39,50 @@ public static class ClusterNodeExtensions
         options.Node.IsListed = imported.Settings.GetValueOrDefault("Cluster:Node:Clients") == options.Node.Clients;
         string[] faults = [.. unfit, .. unread, .. NodeImport.Faults(imported, options), .. ClusterOptionsValidator.Faults(options)];
         if (faults.Length > 0) throw new ClusterStartException(string.Join('\n', faults));
-        var node = ClusterNode.Add(akka, new ClusterNode(options, ignored) { Settings = section, Imported = imported.Keys });
+        var state = new NodeState(options.ForRuntime(), ownsCluster: true);
+        var known = new KnownStore(options.Data, state.Store);
+        var node = ClusterNode.Add(akka, state, section, controllers => new OwnClusterFeature(state, controllers, ClusterSecret.Of(options.Secrets), known));
         node.Doubts.AddRange([.. doubts, .. imported.Warnings, .. AkkaNeighbours.Settle(akka)]);
-        if (options.Backup.Folder.Length > 0)
-        {
-            var backups = node.Backups = new BackupController(node.Store, options.Backup, TimeProvider.System);
-            ControllerExtensions.Add(node, BackupController.Name, null, services => backups.NewTerm(services.GetRequiredService<ILogger<BackupController>>()));
-        }
-        return akka
-            .AddHocon(AkkaDefaults.For(options), HoconAddMode.Append)
-            .WithClusterJournal(node.Store)
-            .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(system, [.. RoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types]))
-            .AddSetup(node.Ways)
-            .WithActors(async (system, _, services) => await node.StartAsync(system, services).ConfigureAwait(false));
+        akka.AddHocon(AkkaDefaults.For(options), HoconAddMode.Append).AddSetup(node.Get<OwnClusterFeature>().Ways);
+        CoreFeatures.Add(akka, node, new OptionsFeature(options, section.Path, node.Doubts) { Ignored = ignored, Imported = imported.Keys });
+        return akka.WithActors(async (system, _) => await node.Stages.StartAsync(system).ConfigureAwait(false));
     }
 
-    /// <summary>Hosts chat rooms on this node; programs call them by <see cref="ChatRooms.IChatRooms"/>.</summary>
-    /// <inheritdoc cref="WithPresence" path="/exception" />
-    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka)
-    {
-        ClusterNode.Of(akka).Regions.HasChatRooms = true;
-        return akka;
-    }
+    /// <summary>Hosts chat rooms on every node. The application calls them through <see cref="IChatRooms"/>.</summary>
+    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka) => Enable<ChatFeature>(akka, role: null);
 
-    /// <summary>Hosts conferences on this node; programs call them by <see cref="Conferences.IConferences"/>.</summary>
-    /// <inheritdoc cref="WithPresence" path="/exception" />
-    public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka)
-    {
-        ClusterNode.Of(akka).Regions.HasConferences = true;
-        return akka;
-    }
+    /// <summary>Hosts chat rooms on the members that have a role. Other nodes that make this call reach them there.</summary>
+    /// <param name="akka">The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.</param>
+    /// <param name="role">An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.</param>
+    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
+    /// <exception cref="ClusterStartException">Settings are invalid, or there is no SQLite or PostgreSQL database to use.</exception>
+    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka, string? role) => Enable<ChatFeature>(akka, role);
 
-    /// <summary>Hosts the knowledge of who is online; programs ask it by <see cref="Presence.IPresence"/>.</summary>
-    /// <exception cref="InvalidOperationException"><see cref="WithClusterNode"/> was not called before.</exception>
-    public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka)
+    /// <summary>Hosts conferences on every node. The application calls them through <see cref="IConferences"/>.</summary>
+    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka) => Enable<ConferencesFeature>(akka, role: null);
+
+    /// <summary>Hosts conferences on the members that have a role. Other nodes that make this call reach them there.</summary>
+    /// <param name="akka">The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.</param>
+    /// <param name="role">An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.</param>
+    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka, string? role) => Enable<ConferencesFeature>(akka, role);
+
+    /// <summary>Hosts the records of who is online on every node. The application calls them through <see cref="IPresence"/>.</summary>
+    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka) => Enable<PresenceFeature>(akka, role: null);
+
+    /// <summary>Hosts the records of who is online on the members that have a role. Other nodes that make this call reach them there.</summary>
+    /// <param name="akka">The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.</param>
+    /// <param name="role">An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.</param>
+    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka, string? role) => Enable<PresenceFeature>(akka, role);
+
+    private static AkkaConfigurationBuilder Enable<T>(AkkaConfigurationBuilder akka, string? role)
+        where T : RegionFeature
     {
-        ClusterNode.Of(akka).Regions.HasPresence = true;
+        CoreFeatures.Of(akka).Get<T>().Enable(string.IsNullOrWhiteSpace(role) ? null : role.Trim());
         return akka;
     }
 }

@@ -1,18 +1,19 @@
 using System.Collections.Immutable;
 using ActorCluster.Backups;
+using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Hooks;
 using ActorCluster.Import;
 using ActorCluster.Jobs;
 using ActorCluster.Media;
+using ActorCluster.Membership;
 using ActorCluster.Notifications;
 using ActorCluster.Placement;
-using ActorCluster.Settings;
 
 namespace ActorCluster.Hosting;
 
 /// <summary>Settings of a node, bound from the section <c>Cluster</c>.</summary>
-public sealed class ClusterOptions
+public sealed class ClusterOptions : ISettingsRoot
 {
     /// <summary>This node.</summary>
     public NodeOptions Node { get; set; } = new();
@@ -81,62 +82,24 @@ public sealed class ClusterOptions
     /// <summary>What a node does that was declared out while it lives: <c>Rejoin</c> as a new life in the same process, or <c>Exit</c> with code 75.</summary>
     public OnDown OnDown { get; set; } = OnDown.Rejoin;
 
-    internal ImmutableArray<string> HostList => Split(Hosts);
+    internal ImmutableArray<string> HostList => CommaList.Split(Hosts);
 
-    internal ImmutableArray<string> OriginList => Split(Origins);
+    internal ImmutableArray<string> OriginList => CommaList.Split(Origins);
 
-    internal ImmutableArray<string> Secrets => Split(Secret);
+    internal ImmutableArray<string> Secrets => CommaList.Split(Secret);
 
-    internal static ImmutableArray<string> Split(string list) => [.. list.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
-}
-
-/// <summary>This node.</summary>
-public sealed class NodeOptions
-{
-    /// <summary>Unique name, 1 to 64 letters, digits, '-', '_' and '.', the first a letter or digit; the machine's name by default.</summary>
-    public string Name { get; set; } = Environment.MachineName;
-
-    /// <summary><c>host:port</c> at which other nodes reach this one; port 0 takes a free one.</summary>
-    public string Link { get; set; } = "127.0.0.1:0";
-
-    /// <summary>URL at which clients reach this node; empty: clients are told of other nodes only.</summary>
-    public string Clients { get; set; } = "";
-
-    /// <summary>What it is for, until an operator says otherwise.</summary>
-    public NodeMode Mode { get; set; }
-
-    /// <summary>It announces no address of a local network, for clients or media, and comes last for controllers.</summary>
-    public bool DisableLan { get; set; }
-
-    /// <summary>An imported file lists <see cref="Clients"/> as an address for clients, so it is announced even if it is one of a local network.</summary>
-    internal bool IsListed { get; set; }
-
-    /// <summary>Roles of the node's actor system, separated by commas.</summary>
-    public string Roles { get; set; } = "";
-
-    /// <summary>Zone, empty for none: nodes with a fast network between them. <c>Placement:Links</c> says what the links between zones carry.</summary>
-    public string Zone { get; set; } = "";
-
-    /// <summary>What this node's media server carries, 0.01 to 100; 1 is a machine of two cores.</summary>
-    public double Capacity { get; set; } = 1;
-
-    /// <summary>How long this node may miss its store on end before its process ends with code 76, so that a supervisor starts it again: by then it may reach the store by another way.
-    /// 1 s to 30 days; 0, the default, for as long as it takes.</summary>
-    public TimeSpan FrozenMax { get; set; } = TimeSpan.Zero;
-}
-
-/// <summary>Where the cluster's data is; one of the two.</summary>
-public sealed class StoreOptions
-{
-    /// <summary>SQLite file, for nodes on one machine.</summary>
-    public string Sqlite { get; set; } = "";
-
-    /// <summary>Connection string of a PostgreSQL database, for nodes on several machines: <c>Host=db1;Username=chat;Password=...;Database=chat</c>, or libpq's
-    /// <c>postgres://chat:...@db1/chat</c>. Its <c>Search Path</c> names the schema, <c>actorcluster</c> by default.</summary>
-    public string Postgres { get; set; } = "";
-
-    /// <inheritdoc cref="Storage.StoreAddress.Reach" />
-    internal Func<Task> Reach { get; set; } = static () => Task.CompletedTask;
+    /// <summary>The part that the runtime reads. It shares its sections with these options.</summary>
+    internal RuntimeOptions ForRuntime() => new()
+    {
+        Node = Node,
+        Store = Store,
+        Downing = Downing,
+        Failover = Failover,
+        Jobs = Jobs,
+        Hosts = Hosts,
+        Affinity = Affinity,
+        Descriptions = Descriptions,
+    };
 }
 
 /// <summary>Which node's media server a conference uses. The same on every node.</summary>

@@ -1,64 +1,68 @@
 using System.Collections.Immutable;
 using System.Net;
 using ActorCluster.Common;
+using ActorCluster.Import;
 using ActorCluster.Media;
 using ActorCluster.Membership;
 using ActorCluster.Placement;
-using ActorCluster.Storage;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Looks at all settings and says of each that cannot be: key, value and mend.</summary>
+/// <summary>Looks at all settings and names key, value and fix of each invalid one.</summary>
 internal static class ClusterOptionsValidator
 {
+    /// <summary>For a node of <c>WithClusterNode</c>.</summary>
     public static ImmutableArray<string> Faults(ClusterOptions options) =>
-        [.. Node(options), .. Cluster(options), .. Duties(options), .. Bounds(options), .. DowningOptionsValidator.Faults(options.Downing, options.HostList), .. MediaOptionsValidator.Faults(options.Media)];
+    [
+        .. options.ForRuntime().Faults(), .. Link(options.Node), .. Secret(options),
+        .. DowningOptionsValidator.Faults(options.Downing, options.HostList), .. OfFeatures(options),
+    ];
 
-    public static IEnumerable<string> Store(StoreOptions store)
-    {
-        if (store.Sqlite.Length > 0 && store.Postgres.Length > 0)
-            yield return $"Cluster:Store has both Sqlite ({store.Sqlite}) and Postgres; a cluster has one store. Remove one.";
-        else if (store.Sqlite.Length == 0 && store.Postgres.Length == 0)
-            yield return "Cluster:Store is empty; set Cluster:Store:Sqlite to the path of the SQLite file that all nodes of one machine share, or Cluster:Store:Postgres to the connection string of a database that all machines reach.";
-        else if (StoreLocation.Fault(store) is { } fault)
-            yield return fault;
-    }
+    /// <summary>For a node in the application's own cluster, whose runtime has checked its part. It needs no secret.</summary>
+    public static ImmutableArray<string> FaultsInExistingCluster(ClusterOptions options) =>
+    [
+        .. options.Secrets.IsEmpty ? [] : Secret(options), .. OfFeatures(options),
+        .. OptionValues.Of(options.Import).SequenceEqual(OptionValues.Of(new ImportOptions()))
+            ? (string[])[]
+            : ["Cluster:Import describes a cluster of its own, and needs WithClusterNode. Remove it."],
+    ];
 
-    private static IEnumerable<string> Node(ClusterOptions options)
+    private static IEnumerable<string> OfFeatures(ClusterOptions options) =>
+        [.. Announcement(options), .. Cluster(options), .. Duties(options), .. Bounds(options), .. MediaOptionsValidator.Faults(options.Media)];
+
+    private static IEnumerable<string> Announcement(ClusterOptions options)
     {
         var node = options.Node;
-        if (!PlainName.Is(node.Name))
-            yield return $"Cluster:Node:Name is '{node.Name}'; {PlainName.Mend}.";
         // Where clients are sent to its LAN address they are in that network, and so its media reach them.
         var servesLan = node.IsListed && Uri.TryCreate(node.Clients, UriKind.Absolute, out var url)
             && (LanAddress.Is(url.IdnHost) || url.HostNameType == UriHostNameType.Dns);
         if (node.DisableLan && !servesLan && options.Media.IsOn && (options.Media.PublicAddress.Length == 0 || LanAddress.Is(options.Media.PublicAddress)))
             yield return $"Cluster:Media:PublicAddress is '{options.Media.PublicAddress}', so media would announce a LAN address; give a public one, or set Cluster:Node:DisableLan to false.";
+    }
+
+    private static IEnumerable<string> Link(NodeOptions node)
+    {
         if (!NodeLink.TryParse(node.Link, out var link))
             yield return $"Cluster:Node:Link is '{node.Link}'; give host:port, for example 10.0.0.1:8091.";
         else if (IPAddress.TryParse(link.Host, out var bound) && (bound.Equals(IPAddress.Any) || bound.Equals(IPAddress.IPv6Any)))
             yield return $"Cluster:Node:Link is '{node.Link}'; other nodes dial this address, so give one that reaches this machine, for example 10.0.0.1:8091.";
-        if (node.Clients.Length > 0 && !IsWebUrl(node.Clients))
-            yield return $"Cluster:Node:Clients is '{node.Clients}'; give an http or https URL, for example http://camserver1:8080.";
-        if (node.Capacity is not (>= 0.01 and <= 100))
-            yield return $"Cluster:Node:Capacity is {node.Capacity}; give 0.01 to 100.";
-        if (node.FrozenMax != TimeSpan.Zero && (node.FrozenMax < TimeSpan.FromSeconds(1) || node.FrozenMax > TimeSpan.FromDays(30)))
-            yield return $"Cluster:Node:FrozenMax is {node.FrozenMax}; give 1 second to 30 days, for example 00:05:00, or 0 to wait for the store for ever.";
     }
 
     private static IEnumerable<string> Cluster(ClusterOptions options)
     {
-        foreach (var twice in options.HostList.GroupBy(h => h, StringComparer.Ordinal).Where(g => g.Count() > 1))
-            yield return $"Cluster:Hosts is '{options.Hosts}', which has '{twice.Key}' {twice.Count()} times; name each node once.";
-        foreach (var origin in options.OriginList.Where(o => !IsWebUrl(o)))
+        foreach (var origin in options.OriginList.Where(o => !NodeOptions.IsWebUrl(o)))
             yield return $"Cluster:Origins has '{origin}'; give http or https origins, for example https://chat.example.com.";
         if (string.IsNullOrWhiteSpace(options.Data))
             yield return "Cluster:Data is empty; give a folder on a local file system, for example data.";
-        foreach (var fault in Store(options.Store).Concat(options.Backup.Faults(TimeProvider.System.GetUtcNow()))) yield return fault;
+        foreach (var fault in options.Backup.Faults(TimeProvider.System.GetUtcNow())) yield return fault;
         if (PlacementRules.PolicyOf(options.Placement.Policy) is null)
             yield return $"Cluster:Placement:Policy is '{options.Placement.Policy}'; give {string.Join(" or ", PlacementRules.Policies.Select(p => p.Name))}. One of your own is a service of the program.";
         if (ZoneLinks.Parse(options.Placement.Links) is null)
             yield return $"Cluster:Placement:Links is '{options.Placement.Links}'; give zones and Mbit/s, for example berlin/paris=100, berlin/rome=50.";
+    }
+
+    private static IEnumerable<string> Secret(ClusterOptions options)
+    {
         if (options.Secrets.Length is < 1 or > 2)
             yield return $"Cluster:Secret has {options.Secrets.Length} values; give one, or two separated by a comma while rotating. Any long random text, the same on every node.";
         else if (options.Secrets.Any(s => s.Length < 8))
@@ -67,9 +71,9 @@ internal static class ClusterOptionsValidator
 
     private static IEnumerable<string> Duties(ClusterOptions options) =>
     [
-        .. options.Failover.Faults(), .. options.Jobs.Faults(), .. options.Hooks.Faults(), .. options.Notify.Faults(),
+        .. options.Hooks.Faults(), .. options.Notify.Faults(),
         .. options.Schedules.SelectMany(s => s.Value.Faults(s.Key)), .. options.Checkers.SelectMany(c => c.Value.Faults(c.Key)),
-        .. options.Secrets.Intersect(ClusterOptions.Split(options.Notify.Webhook.Secret))
+        .. options.Secrets.Intersect(CommaList.Split(options.Notify.Webhook.Secret))
             .Select(_ => "Cluster:Notify:Webhook:Secret is the cluster's secret, and the receiver would have that; give another one."),
     ];
 
@@ -89,6 +93,4 @@ internal static class ClusterOptionsValidator
         if (retention.JournalRows is not (0 or (>= 10_000 and <= 1_000_000_000_000)))
             yield return $"Cluster:Retention:JournalRows is {retention.JournalRows}; give 10,000 or more, or 0 to keep any number.";
     }
-
-    private static bool IsWebUrl(string text) => Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https";
 }

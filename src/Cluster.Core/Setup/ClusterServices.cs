@@ -1,10 +1,10 @@
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Common;
 using ActorCluster.Conferences;
 using ActorCluster.Controller;
 using ActorCluster.Controllers;
+using ActorCluster.Diagnostics;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Media;
@@ -21,66 +21,91 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>What programs call, as services of their host.</summary>
+/// <summary>Registers the services that applications call.</summary>
 public static class ClusterServices
 {
     /// <summary>
     /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>, <see cref="IJobs"/>,
-    /// <see cref="IClientSessions"/> and <see cref="IDrains"/> for the node that <c>AddAkka</c> makes with
-    /// <see cref="ClusterNodeExtensions.WithClusterNode"/>. The gateway's
-    /// <c>AddClusterGateway</c> does it too.
+    /// <see cref="IClientSessions"/> and <see cref="IDrains"/> for the actor system that <c>AddAkka</c> creates.
+    /// The gateway's <c>AddClusterGateway</c> includes it.
     /// </summary>
     /// <remarks>
-    /// The host then starts its web server before the actor system, so that health checks are answered while the node still waits for the store
-    /// or for others.
+    /// With <see cref="ClusterNodeExtensions.WithClusterNode"/> the host then starts its web server before the actor system, so that health
+    /// checks are answered while the node waits for the database or for other nodes.
     /// </remarks>
     public static IServiceCollection AddClusterServices(this IServiceCollection services)
     {
-        if (services.Any(s => s.ServiceType == typeof(ClusterNode))) return services;
-        services.AddSingleton(provider => ClusterNode.Of(provider.GetRequiredService<AkkaConfigurationBuilder>()));
-        services.AddSingleton<INodeView>(provider => provider.GetRequiredService<ClusterNode>());
-        services.AddSingleton<IGatewayNode, GatewayNode>();
-        services.AddSingleton<IChatHost>(provider => provider.GetRequiredService<ClusterNode>().Chat);
-        services.AddSingleton<IRoomFiles>(provider => provider.GetRequiredService<ClusterNode>().Files);
-        services.AddSingleton<IChatRooms, ChatRoomClient>();
-        services.AddSingleton<IConferences, ConferenceClient>();
-        services.AddSingleton<IPresence, PresenceClient>();
-        services.AddSingleton<IControllers, ControllerClient>();
-        services.AddSingleton<IDrains>(provider => new Drains(provider.GetRequiredService<ClusterNode>(), TimeProvider.System));
-        services.AddSingleton<IClientSessions, ClientSessions>();
-        services.AddSingleton<IJobs, JobClient>();
-        services.AddSingleton<Audit>().AddSingleton<Actions>().TryAddSingleton<IOperator, Operator>();
-        services.AddSingleton(provider => provider.GetRequiredService<ClusterNode>().Duties.Meters);
-        services.TryAddSingleton<IMediaServer>(MediaServer); // A program may bring its own.
-        services.AddSingleton<IMediaRooms>(provider =>
-        {
-            var node = provider.GetRequiredService<ClusterNode>();
-            var (options, own) = (node.Options.Placement, provider.GetService<IPlacementPolicy>());
-            return new MediaRooms(node.Store, PlacementRules.Of(options.Policy, options.Links, node.Options.HostList, own), Random.Shared, TimeProvider.System);
-        });
-        services.AddSingleton<IConferencePlacement, ConferencePlacement>();
-        services.AddSingleton<IMediaCalls>(provider => new MediaCaller(provider.GetRequiredService<ClusterNode>(), provider.GetRequiredService<IChatHost>(), TimeProvider.System));
-        services.AddHostedService<WebServerFirst>();
+        ArgumentNullException.ThrowIfNull(services);
+        if (services.Any(service => service.ServiceType == typeof(OptionsFeature))) return services;
+
+        services.AddClusterRuntime();
+        services.AddFeature<OptionsFeature>().AddFeature<MembershipFeature>().AddFeature<RoomsFeature>().AddFeature<ChatHostFeature>()
+            .AddFeature<JobsFeature>().AddFeature<DiagnosticsFeature>().AddFeature<AdminFeature>();
+        services.AddSingleton(provider => provider.GetRequiredService<NodeState>().Meters);
+        AddRooms(services);
+        AddMedia(services);
+        AddOperations(services);
         services.AddHostedService<NodeLifecycle>();
         return services;
     }
 
-    private static JanusMediaServer MediaServer(IServiceProvider provider)
+    private static void AddRooms(IServiceCollection services) => services
+        .AddSingleton<IChatHost>(provider => provider.GetRequiredService<ChatHostFeature>().Host)
+        .AddSingleton<IRoomFiles>(provider => provider.GetRequiredService<RoomsFeature>().Journal.Files)
+        .AddSingleton<IChatRooms, ChatRoomClient>()
+        .AddSingleton<IConferences, ConferenceClient>()
+        .AddSingleton<IPresence, PresenceClient>()
+        .AddSingleton<IClientSessions>(provider => new ClientSessions(provider.Node(), provider.Options().Limits.AskTimeout));
+
+    private static void AddMedia(IServiceCollection services)
     {
-        var options = provider.GetRequiredService<ClusterNode>().Options;
-        return new JanusMediaServer(options.Media, Path.Combine(options.Data, options.Node.Name), provider.GetRequiredService<ILoggerFactory>().CreateLogger<IMediaServer>());
+        // An application may bring its own.
+        services.TryAddSingleton<IMediaServer>(provider => new JanusMediaServer(
+            provider.Options().Media, Path.Combine(provider.Options().Data, provider.Node().Name), provider.GetRequiredService<ILogger<IMediaServer>>()));
+        services.AddSingleton<IMediaRooms>(provider =>
+        {
+            var options = provider.Options();
+            var rules = PlacementRules.Of(options.Placement.Policy, options.Placement.Links, options.HostList, provider.GetService<IPlacementPolicy>());
+            return new MediaRooms(provider.Node().Store, rules, Random.Shared, TimeProvider.System);
+        });
+        services.AddSingleton<IConferencePlacement, ConferencePlacement>();
+        services.AddSingleton<IMediaCalls>(provider =>
+            new MediaCaller(provider.Node(), provider.Options().Media, provider.GetRequiredService<IChatHost>(), TimeProvider.System));
     }
 
-    private sealed class NodeLifecycle(ClusterNode node, AkkaConfigurationBuilder akka) : HostLifecycle
+    private static void AddOperations(IServiceCollection services) => services
+        .AddSingleton<IJobs>(provider => new JobClient(provider.Node(), provider.GetRequiredService<JobsFeature>().Intake, provider.Options().Limits.AskTimeout))
+        .AddSingleton<IGatewayNode>(provider => ActivatorUtilities.CreateInstance<GatewayNode>(provider, provider.Options()))
+        .AddSingleton(provider => new AdminSources(
+            provider.Node(), provider.GetRequiredService<ControllerRegistry>(), provider.GetRequiredService<DiagnosticsFeature>(), provider.Options()))
+        .AddSingleton(provider => ActivatorUtilities.CreateInstance<Actions>(provider, provider.GetRequiredService<ChatHostFeature>().Host))
+        .AddSingleton<Audit>()
+        .TryAddSingleton<IOperator, Operator>();
+
+    private static IServiceCollection AddFeature<T>(this IServiceCollection services)
+        where T : NodeFeature =>
+        services.AddSingleton(provider => CoreFeatures.Of(provider.GetRequiredService<AkkaConfigurationBuilder>()).Get<T>());
+
+    private static NodeState Node(this IServiceProvider provider) => provider.GetRequiredService<NodeState>();
+
+    private static ClusterOptions Options(this IServiceProvider provider) => provider.GetRequiredService<OptionsFeature>().Options;
+
+    private sealed class NodeLifecycle(AkkaConfigurationBuilder akka, IServiceProvider services) : HostLifecycle
     {
+        private readonly ClusterNode _node = CoreFeatures.Of(akka);
+        private readonly WebServerFirst _order = new(services);
+
         /// <summary>The application has added all that it wants to the actor system, which does not exist yet.</summary>
         public override Task StartingAsync(CancellationToken cancellationToken)
         {
-            node.Doubts.AddRange(AkkaNeighbours.Settle(akka));
-            return Task.CompletedTask;
+            if (!_node.State.OwnsCluster) return Task.CompletedTask;
+            _node.Doubts.AddRange(AkkaNeighbours.Settle(akka));
+            return _order.StartingAsync(cancellationToken);
         }
 
-        /// <summary>Sends clients elsewhere before the web server waits for their connections to end.</summary>
-        public override Task StoppingAsync(CancellationToken cancellationToken) => node.StopServingAsync();
+        public override Task StartedAsync(CancellationToken cancellationToken) => _order.StartedAsync(cancellationToken);
+
+        /// <summary>Sends clients to other nodes before the web server waits for their connections to end.</summary>
+        public override Task StoppingAsync(CancellationToken cancellationToken) => _node.Stages.StopServingAsync();
     }
 }

@@ -1,3 +1,5 @@
+using ActorCluster.Lifecycle;
+using ActorCluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Hosting;
@@ -20,7 +22,7 @@ public static class PlacedRegionExtensions
     /// <param name="entityPropsFactory">Gives the props of an entity by its id.</param>
     /// <param name="messageExtractor">Finds entity and shard of a message.</param>
     /// <param name="shardOptions">Options of the region.</param>
-    /// <exception cref="InvalidOperationException"><see cref="ClusterNodeExtensions.WithClusterNode"/> was not called before.</exception>
+    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     public static AkkaConfigurationBuilder WithPlacedShardRegion<TKey>(
         this AkkaConfigurationBuilder akka, string typeName, Func<ActorSystem, IActorRegistry, IDependencyResolver, Func<string, Props>> entityPropsFactory, IMessageExtractor messageExtractor, ShardOptions shardOptions)
     {
@@ -35,7 +37,7 @@ public static class PlacedRegionExtensions
             var settings = ClusterShardingSettings.Create(config, system.Settings.Config.GetConfig(config.GetString("coordinator-singleton")));
             registry.Register<TKey>(shardOptions.Role is { } role && !Cluster.Get(system).SelfRoles.Contains(role)
                 ? await sharding.StartProxyAsync(typeName, role, messageExtractor).ConfigureAwait(false)
-                : await sharding.StartAsync(typeName, entityPropsFactory(system, registry, resolver), settings, messageExtractor, node.Regions.NewPlacement(), shardOptions.HandOffStopMessage ?? PoisonPill.Instance).ConfigureAwait(false));
+                : await sharding.StartAsync(typeName, entityPropsFactory(system, registry, resolver), settings, messageExtractor, new PlacedShards(() => node.State.Roster, TimeProvider.System), shardOptions.HandOffStopMessage ?? PoisonPill.Instance).ConfigureAwait(false));
         });
     }
 }

@@ -15,8 +15,11 @@ internal sealed class PlacedShards(Func<Roster> roster, TimeProvider time, Shard
     private Cluster? _cluster;
     private TimeSpan _every;
 
+    /// <summary>The region's own interval; null if it has that of the actor system.</summary>
+    public TimeSpan? RebalanceEvery { get; init; }
+
     public void Start(ActorSystem system) =>
-        (_cluster, _every) = (Cluster.Get(system), ClusterShardingSettings.Create(system).TuningParameters.RebalanceInterval);
+        (_cluster, _every) = (Cluster.Get(system), RebalanceEvery ?? ClusterShardingSettings.Create(system).TuningParameters.RebalanceInterval);
 
     public Task<IActorRef> AllocateShard(IActorRef requester, string shardId, IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations) =>
         Task.FromResult(ShardSpread.For(Shares(currentShardAllocations), shardId).Region);

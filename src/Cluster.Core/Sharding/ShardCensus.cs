@@ -33,7 +33,7 @@ internal sealed class ShardCensus(ActorSystem system)
                 var stats = await ClusterSharding.Get(system).ShardRegion(type).Ask<ClusterShardingStats>(new GetClusterShardingStats(AnswerWithin), 2 * AnswerWithin).ConfigureAwait(false);
                 foreach (var (node, region) in stats.Regions)
                 {
-                    shards.Add((type, node, region.Stats.Count));
+                    shards.Add((type.StartsWith(RegionPlan.Prefix, StringComparison.Ordinal) ? type[RegionPlan.Prefix.Length..] : type, node, region.Stats.Count));
                     if (node == self) entities += region.Stats.Values.Sum();
                 }
             }

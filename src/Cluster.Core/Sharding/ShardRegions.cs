@@ -1,3 +1,4 @@
+using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
@@ -44,15 +45,49 @@ internal static class ShardRegions
 
     /// <summary>Starts a region, or its proxy where this node has not the role.</summary>
     public static async Task<IActorRef> StartAsync(
-        ActorSystem system, string typeName, Func<string, Props> props, IMessageExtractor extractor, string? role, TimeSpan passivateAfter, object stop, IShardAllocationStrategy? placement)
+        ActorSystem system, RegionPlan plan, Func<string, Props> props, IMessageExtractor extractor, TimeSpan passivateAfter, object stop,
+        IShardAllocationStrategy? placement)
     {
         var sharding = ClusterSharding.Get(system);
-        if (role is not null && !Cluster.Get(system).SelfRoles.Contains(role)) return await sharding.StartProxyAsync(typeName, role, extractor).ConfigureAwait(false);
-        var settings = ClusterShardingSettings.Create(system)
+        if (plan.Role is not null && !Cluster.Get(system).SelfRoles.Contains(plan.Role))
+            return await sharding.StartProxyAsync(plan.Name, plan.Role, extractor).ConfigureAwait(false);
+
+        var settings = SettingsOf(system, plan.IsBesideOthers)
             .WithStateStoreMode(StateStoreMode.DData)
             .WithRememberEntities(false)
             .WithPassivateIdleAfter(passivateAfter);
-        if (role is not null) settings = settings.WithRole(role);
-        return await sharding.StartAsync(typeName, props, settings, extractor, placement ?? new PlacedShards(() => Roster.Empty, TimeProvider.System), stop).ConfigureAwait(false);
+        if (plan.Role is not null) settings = settings.WithRole(plan.Role);
+        placement ??= new PlacedShards(() => Roster.Empty, TimeProvider.System);
+        return await sharding.StartAsync(plan.Name, props, settings, extractor, placement, stop).ConfigureAwait(false);
     }
+
+    /// <summary>Spreads the shards of one of our regions over the cluster.</summary>
+    public static PlacedShards NewPlacement(NodeState node, ShardHomes? homes = null) => new(() => node.Roster, TimeProvider.System, homes)
+    {
+        RebalanceEvery = node.OwnsCluster ? null : Tuning.GetTimeSpan("akka.cluster.sharding.rebalance-interval"),
+    };
+
+    /// <exception cref="ClusterStartException">The application has started a region or a proxy of the same name.</exception>
+    public static void ExpectUnused(ActorSystem system, RegionPlan plan)
+    {
+        var sharding = ClusterSharding.Get(system);
+        if (sharding.ShardTypeNames.Contains(plan.Name) || HasProxy(sharding, plan.Name))
+            throw new ClusterStartException($"The application has a shard region named '{plan.Name}', which ActorCluster needs. Rename that region.");
+    }
+
+    private static bool HasProxy(ClusterSharding sharding, string name)
+    {
+        try
+        {
+            return sharding.ShardRegionProxy(name) is not null;
+        }
+        catch (ArgumentException)
+        {
+            return false; // Akka.NET has no other way to ask.
+        }
+    }
+
+    private static ClusterShardingSettings SettingsOf(ActorSystem system, bool isBesideOthers) => isBesideOthers
+        ? ClusterShardingSettings.Create(Config.GetConfig("akka.cluster.sharding"), Config.GetConfig("akka.cluster.singleton"))
+        : ClusterShardingSettings.Create(system);
 }

@@ -1,3 +1,4 @@
+using ActorCluster.Membership;
 using Akka.Event;
 using Microsoft.Extensions.Logging;
 using LogLevel = Microsoft.Extensions.Logging.LogLevel;

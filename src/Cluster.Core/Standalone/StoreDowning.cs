@@ -40,21 +40,26 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         try
         {
             var isTold = false;
+            var identity = new DatabaseIdentity(store);
             await StorePreparation.RunAsync(store, [NodeSchema.First], reason =>
             {
                 if (!isTold) _log.Waits(reason);
                 isTold = true;
-            }, _stop.Token).ConfigureAwait(false);
+            }, [identity], _stop.Token).ConfigureAwait(false);
             using var witnesses = new Witnesses(options.Downing.WitnessList, _log);
-            var (place, self) = (MembershipTable.At(store, _times), Life.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}"));
+            var setup = NodeSetup.Of(_system);
+            var place = MembershipTable.At(store, _times);
+            var self = setup?.Node.NewRow(cluster) ?? Life.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}");
             var entering = new Entering(cluster, place, self, rules.Shared(options.Downing), _times);
             await using var life = _life = new NodeLife(_system, place, self, entering, rules with { WitnessesSeen = witnesses.SeenWithin }, _times, _log);
             life.Start();
+            setup?.OfDowningProvider.SetResult((life, identity.Value));
             if (await Task.WhenAny(life.Ended, Task.Delay(Timeout.Infinite, _stop.Token)).ConfigureAwait(false) == life.Ended) Stop();
         }
         catch (ClusterStartException refused)
         {
             _log.Refused(refused.Message);
+            NodeSetup.Of(_system)?.OfDowningProvider.TrySetException(refused);
             Stop();
         }
         catch (OperationCanceledException)
@@ -103,5 +108,12 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         if (cluster.IsTerminated) return;
         cluster.Down(cluster.SelfAddress);
         if (cluster.Settings.RunCoordinatedShutdownWhenDown) _ = CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
+    }
+
+    private sealed class DatabaseIdentity(StoreAddress store) : IPreparationStep
+    {
+        public string Value { get; private set; } = "";
+
+        public async Task BeforeMigrationsAsync(StoreSession db) => Value = await StoreOrigin.PlaceOfAsync(db, store).ConfigureAwait(false);
     }
 }

@@ -16,7 +16,7 @@ public sealed class StoreDowningProvider : IDowningProvider
     {
         ArgumentNullException.ThrowIfNull(system);
         var config = system.Settings.Config;
-        var options = StandaloneOptions.Of(config);
+        var options = StandaloneOptions.Of(config, NodeSetup.Of(system)?.Node.Options.Store);
         var rules = DowningRules.Of(options.Downing, config.GetString("actorcluster.resolver-class", "") is { Length: > 0 } own ? Make(own) : null);
         DownRemovalMargin = config.GetTimeSpan("actorcluster.down-removal-margin", MarginFor(config, options));
         DowningActorProps = Props.Create(() => new StoreDowning(cluster, options, rules));

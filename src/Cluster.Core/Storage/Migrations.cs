@@ -49,6 +49,9 @@ internal static partial class Migrations
         ? db.CountAsync("SELECT count(to_regclass(@name))", ("name", store.Table(name)))
         : db.CountAsync("SELECT count(*) FROM sqlite_master WHERE name = @name", ("name", name))).ConfigureAwait(false);
 
+    public static async Task<HashSet<string>> TablesAsync(StoreSession db, StoreAddress store) =>
+        [.. await db.ReadAsync(row => row.GetString(0), store.IsPostgres ? "SELECT tablename FROM pg_tables WHERE schemaname = @schema" : "SELECT name FROM sqlite_master WHERE type = 'table'", ("schema", store.Schema)).ConfigureAwait(false)];
+
     public static async Task MakeSchemaAsync(StoreSession db, StoreAddress store)
     {
         // Even IF NOT EXISTS takes a right to the whole database.

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorCluster.Persistence;
+using ActorCluster.Diagnosis;
 
 namespace ActorCluster.Storage;
 
@@ -32,6 +32,16 @@ internal sealed class StoreHealth
     /// <summary>The first error that showed damaged data; it stays until the node restarts.</summary>
     public string? Damage { get; private set; }
 
+    public IEnumerable<Finding> Findings()
+    {
+        if (WriteFault is { } fault)
+        {
+            yield return new Finding(
+                Finding.WritesFail, IsFault: true, $"Messages cannot be stored: {fault}. Check the database's free disk space, and that it takes writes.");
+        }
+        if (Damage is { } damage) yield return Finding.OfDamage(damage);
+    }
+
     /// <summary>A write may have failed: the next probe finds out whether that lasts.</summary>
     public void Suspect() => Volatile.Write(ref _isSuspect, 1);
 
@@ -46,7 +56,8 @@ internal sealed class StoreHealth
         }
     }
 
-    public void CommitEnded(List<StoreWork> writes)
+    /// <param name="failure">Why a write failed, other than by a conflict; null if none did.</param>
+    public void CommitEnded(Exception? failure)
     {
         lock (_lock)
         {
@@ -54,9 +65,9 @@ internal sealed class StoreHealth
             _progressAt = Stopwatch.GetTimestamp();
         }
 
-        if (writes.Find(write => write.Failure is not (null or JournalConflictException)) is not { Failure: var cause }) return;
+        if (failure is null) return;
         Suspect();
-        Saw(cause!);
+        Saw(failure);
     }
 
     /// <summary>Notes an error of any statement.</summary>

@@ -53,6 +53,14 @@ internal static partial class StoreLocation
     /// </summary>
     public static string FileOf(string text) => DataSource().Match(text) is { Success: true } source && !File.Exists(text) ? source.Groups[1].Value : text;
 
+    /// <summary>A full path with all symbolic links resolved, those of its folders too.</summary>
+    public static string RealPathOf(string path)
+    {
+        var entry = new FileInfo(path);
+        if (entry.LinkTarget is not null) return RealPathOf(entry.ResolveLinkTarget(returnFinalTarget: true)!.FullName.TrimEnd(Path.DirectorySeparatorChar));
+        return entry.DirectoryName is { } folder ? Path.Combine(RealPathOf(folder), entry.Name) : entry.FullName;
+    }
+
     /// <summary>Kind and place, without passwords.</summary>
     public static string Describe(StoreAddress store)
     {

@@ -1,4 +1,3 @@
-using ActorCluster.Membership;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Storage;
@@ -28,7 +27,7 @@ internal sealed record StoreOrigin(string Here, string? Before)
     /// <summary>The same for all nodes of one database, whichever address they reach it by.</summary>
     public static async Task<string> PlaceOfAsync(StoreSession db, StoreAddress store)
     {
-        if (!store.IsPostgres) return SqliteMembershipTable.RealPathOf(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource);
+        if (!store.IsPostgres) return StoreLocation.RealPathOf(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource);
         var server = await db.AskAsync("SELECT has_function_privilege('pg_control_system()', 'EXECUTE')").ConfigureAwait(false) is true
             ? await db.AskAsync("SELECT CAST(system_identifier AS text) FROM pg_control_system()").ConfigureAwait(false)
             : "";

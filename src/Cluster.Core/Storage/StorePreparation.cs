@@ -1,15 +1,5 @@
 using System.Data.Common;
-using ActorCluster.Admin;
-using ActorCluster.Backups;
-using ActorCluster.Diagnostics;
 using ActorCluster.Hosting;
-using ActorCluster.Jobs;
-using ActorCluster.Legacy;
-using ActorCluster.Membership;
-using ActorCluster.Persistence;
-using ActorCluster.Placement;
-using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
@@ -30,64 +20,31 @@ internal static class StorePreparation
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>The schema of a node, in the order in which it is applied.</summary>
-    public static IReadOnlyList<Migration> All { get; } =
-    [
-        NodeSchema.First,
-        new("journal", 1, JournalSchema.Statements),
-        new("journal", 2, TagRepair.Statements),
-        new("rooms", 1, RoomSchema.Statements),
-        new("files", 1, FileStore.Statements),
-        new("presence", 1, PresenceStore.Statements),
-        new("placement", 1, store => PlacementSchema.Statements(store)),
-        new("findings", 1, FindingTable.Statements),
-        new("store", 1, KnownStore.Statements),
-        new("store", 2, StoreOrigin.Statements),
-        new("take-over", 1, TakeOver.Statements),
-        new("jobs", 1, store => JobSchema.Statements(store)),
-        new("backups", 1, BackupFolder.Statements),
-        new("audit", 1, store => [AuditTable.Statement(store)]),
-    ];
+    /// <param name="store">The database.</param>
+    /// <param name="migrations">In the order in which they are applied.</param>
+    /// <param name="waits">Told why, while the start waits.</param>
+    /// <param name="steps">Further work in the same transaction.</param>
+    /// <param name="cancel">Stops the wait.</param>
+    /// <exception cref="ClusterStartException">The database answers, but cannot be used.</exception>
+    public static Task RunAsync(
+        StoreAddress store, IReadOnlyList<Migration> migrations, Action<string> waits,
+        IReadOnlyList<IPreparationStep>? steps = null, CancellationToken cancel = default) =>
+        RepeatAsync(store, db => PrepareAsync(db, store, migrations, steps ?? []), waits, cancel);
 
-    /// <param name="store">Where.</param>
-    /// <param name="former">What the former engine left there.</param>
-    /// <param name="waits">Told why, while the store does not answer.</param>
-    /// <param name="known">What the node has used before; null: it does not matter.</param>
-    /// <param name="own">The program's migrations, applied after ours.</param>
-    /// <param name="cancel">The node is to stop.</param>
-    /// <exception cref="ClusterStartException">The store is there, and cannot be used.</exception>
-    public static async Task<StoreOrigin> RunAsync(
-        StoreAddress store, TakeOver former, Action<string> waits, KnownStore? known = null,
-            IEnumerable<Migration>? own = null, CancellationToken cancel = default)
+    private static async Task<string?> PrepareAsync(
+        StoreSession db, StoreAddress store, IReadOnlyList<Migration> migrations, IReadOnlyList<IPreparationStep> steps)
     {
-        StoreOrigin? origin = null;
-        await RepeatAsync(store, async db =>
+        await using var transaction = await BeginAsync(db, store).ConfigureAwait(false);
+        foreach (var step in steps) await step.BeforeMigrationsAsync(db).ConfigureAwait(false);
+        await Migrations.ApplyAsync(db, store, migrations).ConfigureAwait(false);
+        foreach (var step in steps)
         {
-            await using var transaction = await BeginAsync(db, store).ConfigureAwait(false);
-            await RefuseUnfitAsync(db, store).ConfigureAwait(false);
-            await Migrations.ApplyAsync(db, store, [.. All, .. own ?? []]).ConfigureAwait(false);
-            var id = (string)(await db.AskAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false))!;
-            known?.Check(id);
-            origin = await StoreOrigin.ReadAsync(db, store).ConfigureAwait(false);
-            if (await former.RunAsync(db).ConfigureAwait(false) is { } reason) return reason;
-            await transaction.CommitAsync().ConfigureAwait(false);
-            known?.Note(id);
-            await former.CommittedAsync(db.Connection).ConfigureAwait(false);
-            return null;
-        }, waits, cancel).ConfigureAwait(false);
-        return origin!;
+            if (await step.AfterMigrationsAsync(db).ConfigureAwait(false) is { } reason) return reason;
+        }
+        await transaction.CommitAsync().ConfigureAwait(false);
+        foreach (var step in steps) await step.CommittedAsync(db).ConfigureAwait(false);
+        return null;
     }
-
-    /// <summary>Makes some tables only, for an actor system that is no node.</summary>
-    /// <exception cref="ClusterStartException">The store is there, and cannot be used.</exception>
-    public static Task RunAsync(StoreAddress store, IReadOnlyList<Migration> migrations, Action<string> waits, CancellationToken cancel = default) =>
-        RepeatAsync(store, async db =>
-        {
-            await using var transaction = await BeginAsync(db, store).ConfigureAwait(false);
-            await Migrations.ApplyAsync(db, store, migrations).ConfigureAwait(false);
-            await transaction.CommitAsync().ConfigureAwait(false);
-            return null;
-        }, waits, cancel);
 
     /// <param name="store">Where.</param>
     /// <param name="prepare">Returns null when done; else what has to pass first.</param>
@@ -139,28 +96,7 @@ internal static class StorePreparation
         return transaction;
     }
 
-    private static async Task RefuseUnfitAsync(StoreSession db, StoreAddress store)
-    {
-        var place = StoreLocation.Describe(store);
-        if (await Migrations.ExistsAsync(db, store, HalfRestored).ConfigureAwait(false))
-            throw new ClusterStartException($"A restore into {place} has not come to its end. Drop that schema, and restore again.");
-        if (await Migrations.ExistsAsync(db, store, "ac_cluster").ConfigureAwait(false))
-        {
-            if (await db.CountAsync($"SELECT coalesce(max(schema_version), 1) FROM {store.Table("ac_cluster")}").ConfigureAwait(
-                false) is var version and > NodeSchema.Version)
-            {
-                throw new ClusterStartException(
-                    $"{place} has schema version {version}; this build knows up to {NodeSchema.Version}. " +
-                    "Start the newer release that wrote it, or name another store.");
-            }
-        }
-        else if (store.IsPostgres && !await new FormerStore(store, db).IsThereAsync().ConfigureAwait(false))
-        {
-            await PostgresFitness.ExpectUnicodeAsync(db, store).ConfigureAwait(false);
-        }
-    }
-
-    /// <summary>In words that mend it; null for what passes by itself.</summary>
+    /// <summary>The cause and its fix; null for a failure that passes by itself.</summary>
     private static string? Refusal(StoreAddress store, Exception cause)
     {
         var place = StoreLocation.Describe(store);

@@ -10,7 +10,7 @@ using Microsoft.Net.Http.Headers;
 namespace ActorCluster.Gateway;
 
 /// <summary>Files of rooms over HTTP: whoever was given an address may bring or get one. The address says who he is, so no cookie counts, and no foreign page can use one.</summary>
-internal sealed class FileDesk(IChatHost host, IRoomFiles files, ImmutableArray<string> secrets, TimeProvider time) : IDisposable
+internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableArray<string>> secrets, TimeProvider time) : IDisposable
 {
     private readonly TokenSeal _seal = FilePass.SealOf(secrets);
     private readonly CancellationTokenSource _stopping = new();

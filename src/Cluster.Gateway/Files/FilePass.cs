@@ -15,7 +15,7 @@ internal sealed record FilePass(string User, string Room, string Of, long Bytes 
     /// <summary>Until then the node must have heard of it. Some proxies read a whole file before they hand on its beginning.</summary>
     private TimeSpan Lifetime => TimeSpan.FromMinutes(1) + (Bytes > 0 ? GatewayLimits.UploadWithin : TimeSpan.Zero);
 
-    public static TokenSeal SealOf(ImmutableArray<string> secrets) => new(secrets, "actorcluster file pass v1");
+    public static TokenSeal SealOf(Func<ImmutableArray<string>> secrets) => new(secrets, "actorcluster file pass v1");
 
     public string Issue(TokenSeal seal, DateTimeOffset now) =>
         seal.Seal(Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{(now + Lifetime).ToUnixTimeMilliseconds()}\n{Bytes}\n{User}\n{Room}\n{Of}"))); // No name has a line break.

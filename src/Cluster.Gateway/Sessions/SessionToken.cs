@@ -7,7 +7,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>Proof that a client id belongs to a user: user, client id and expiry under a <see cref="TokenSeal"/>.</summary>
-internal sealed class SessionToken(ImmutableArray<string> secrets)
+internal sealed class SessionToken(Func<ImmutableArray<string>> secrets)
 {
     /// <summary>How long a client may be away and still resume its session.</summary>
     public static readonly TimeSpan Resumable = TimeSpan.FromHours(1);

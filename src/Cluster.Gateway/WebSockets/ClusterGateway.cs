@@ -5,6 +5,7 @@ using System.Net.WebSockets;
 using ActorCluster.Admin;
 using ActorCluster.Commands;
 using ActorCluster.Common;
+using ActorCluster.Conferences;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
@@ -39,10 +40,10 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         (Media, Policy) = (media, policy);
         host.RoomsChanged += TellOfRooms;
         (_host, _node, _log, _time) = (host, node, log, time ?? TimeProvider.System);
-        if (files is not null) Files = new FileDesk(host, files, node.Secrets, _time);
+        if (files is not null) Files = new FileDesk(host, files, () => node.Secrets, _time);
         _rooms = new RoomRelayDriver(host, log.RoomsUnreadable);
         host.WentBack += ReadAgain; // After the relays' own handler, so that clients which come back find none of the old ones.
-        Tokens = new SessionToken(node.Secrets);
+        Tokens = new SessionToken(() => node.Secrets);
         (_ofUsers, _inRooms) = (new MessageRates(node.UserMessages), new MessageRates(node.RoomMessages));
         _clock = new Timer(_ => Tick(), null, TickEvery, TickEvery);
     }

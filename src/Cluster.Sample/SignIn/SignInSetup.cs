@@ -1,4 +1,6 @@
 using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
 using Akka.Hosting;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
@@ -21,8 +23,8 @@ internal static class SignInSetup
     {
         var options = SignInOptions.From(configuration);
         services.AddSingleton(options);
-        services.AddSingleton(provider => new SampleStore(provider.GetRequiredService<ClusterNode>().Store));
-        services.AddSingleton(provider => new SecretBox(provider.GetRequiredService<ClusterNode>().Options.Secret));
+        services.AddSingleton(provider => new SampleStore(provider.GetRequiredService<NodeState>().Store));
+        services.AddSingleton(provider => new SecretBox(provider.GetRequiredService<OptionsFeature>().Options.Secret));
         services.AddSingleton<SessionTable>().AddSingleton<SessionCheck>().AddSingleton<SessionWatch>();
         services.AddHostedService(provider => provider.GetRequiredService<SessionWatch>());
         services.TryAddSingleton(TimeProvider.System);

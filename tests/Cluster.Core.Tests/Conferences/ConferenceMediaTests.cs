@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;
 using ActorCluster.Media;

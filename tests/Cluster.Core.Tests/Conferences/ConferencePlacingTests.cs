@@ -1,6 +1,6 @@
-using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
 using ActorCluster.Media;
 using ActorCluster.Placement;
 using ActorCluster.Tests.Admin;
@@ -21,7 +21,7 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
         Services = (_, services) => services.AddSingleton<IMediaServer>(new FakeMediaServer()),
         With = akka =>
         {
-            var options = ClusterNode.Of(akka.WithConferences()).Options;
+            var options = ClusterNode.Of(akka.WithConferences()).Get<OptionsFeature>().Options;
             (options.Node.Zone, options.Placement.Links) = (options.Node.Name, "berlin/paris=1");
         },
     };

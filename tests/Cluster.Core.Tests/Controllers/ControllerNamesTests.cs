@@ -1,6 +1,7 @@
 using ActorCluster.Controller;
 using ActorCluster.Controllers;
 using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -20,7 +21,7 @@ public sealed class ControllerNamesTests
     public void The_section_of_a_controller_has_the_last_word()
     {
         var node = Node(("Controllers:Nightly-Report:Mode", "lastonline"));
-        Assert.Equal(("nightly-report", "ann bob", SingletonMode.LastOnline), node.ControllerSetups[0].Plan is var plan ? (plan.Name, string.Join(' ', plan.Hosts), plan.Mode) : default);
+        Assert.Equal(("nightly-report", "ann bob", SingletonMode.LastOnline), node.Controllers.Setups[0].Plan is var plan ? (plan.Name, string.Join(' ', plan.Hosts), plan.Mode) : default);
     }
 
     [Theory]
@@ -36,13 +37,13 @@ public sealed class ControllerNamesTests
         var akka = Builder().WithController<NightlyReport>();
         Assert.Equal("WithController: there are two controllers named 'nightly-report'; give one of them another name.", Assert.Throws<ClusterStartException>(() => akka.WithController<NightlyReport>()).Message);
         Assert.StartsWith("WithController: the name is 'a b'; give 1 to 64 letters", Assert.Throws<ClusterStartException>(() => akka.WithController<NightlyReport>(name: "a b")).Message, StringComparison.Ordinal);
-        Assert.Equal(2, ClusterNode.Of(akka.WithController<NightlyReport>(name: "second")).ControllerSetups.Length);
+        Assert.Equal(2, ClusterNode.Of(akka.WithController<NightlyReport>(name: "second")).Controllers.Setups.Length);
     }
 
     private static ClusterNode Node(params (string Key, string Value)[] settings)
     {
         var node = ClusterNode.Of(Builder(settings).WithController<NightlyReport>(o => o.Hosts = "ann, bob"));
-        ControllerExtensions.RefuseUnknown(node.Settings, node.ControllerSetups);
+        node.Controllers.RejectUnknownSettings();
         return node;
     }
 

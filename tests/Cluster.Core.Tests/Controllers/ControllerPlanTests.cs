@@ -1,6 +1,6 @@
+using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Controllers;
-using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Settings;
 
@@ -29,7 +29,7 @@ public sealed class ControllerPlanTests
             Mode = node[^1] switch { '*' => NodeMode.Controller, '^' => NodeMode.FrontEnd, _ => NodeMode.Worker },
         });
         var roster = Roster.Empty with { Lives = [.. lives], Live = LiveSettings.First.Changed([new($"Failover:{failover.Split('=')[0]}", failover.Split('=')[1])]) };
-        var plan = new ControllerPlan("c", ClusterOptions.Split(hosts), SingletonMode.Sticky);
+        var plan = new ControllerPlan("c", CommaList.Split(hosts), SingletonMode.Sticky);
         Assert.Equal(succession, string.Join(' ', plan.Succession(roster, new ControllerRow("c") { Hosts = [1, 2, 3] }).Select(l => l.Name)));
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorCluster.Controller;
 using ActorCluster.Controllers;
+using ActorCluster.Hosting;
 using ActorCluster.Legacy;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -27,7 +28,7 @@ public sealed class ControllerSeatTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         var store = new StoreAddress(false, $"Data Source={Path.Combine(_folder.FullName, "store.db")};Pooling=False", "");
-        await StorePreparation.RunAsync(store, FormerRoom.All(store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
+        await ClusterSchema.PrepareAsync(store, FormerRoom.All(store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
         (_place, _rows) = (new SqliteMembershipTable(store), new ControllerStore(store));
         await _place.RegisterAsync(s_ann);
         await _place.FoundAsync("c1", "", "mark");

@@ -1,4 +1,5 @@
 using ActorCluster.Controllers;
+using ActorCluster.Hosting;
 using ActorCluster.Legacy;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -116,7 +117,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     private protected abstract Task DropAsync(string sql);
 
     private Task PrepareAsync() =>
-        StorePreparation.RunAsync(Store, FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
+        ClusterSchema.PrepareAsync(Store, FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
 
     private async Task<ControllerRow> SeenAsync() => (await Bob.Rows.ReadAsync()).Single();
 

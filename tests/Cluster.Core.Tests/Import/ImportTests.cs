@@ -2,6 +2,7 @@ using System.Text;
 using ActorCluster.Common;
 using ActorCluster.Hosting;
 using ActorCluster.Import;
+using ActorCluster.Lifecycle;
 using ActorCluster.Tests.Cli;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
@@ -154,7 +155,7 @@ public sealed class ImportTests
     {
         string[] all = [$"Import:CamIni={PathOf(Cam)}", "Secret=only for tests", .. settings];
         var section = new ConfigurationBuilder().AddCommandLine([.. all.Select(s => $"Cluster:{s}")]).Build().GetSection("Cluster");
-        return ClusterNode.Of(new AkkaConfigurationBuilder(new ServiceCollection(), "collab").WithClusterNode(section)).Options;
+        return ClusterNode.Of(new AkkaConfigurationBuilder(new ServiceCollection(), "collab").WithClusterNode(section)).Get<OptionsFeature>().Options;
     }
 
     private static Imported Changed(string file, string clean, string typed)

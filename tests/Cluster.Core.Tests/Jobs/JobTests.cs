@@ -176,7 +176,7 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
     private async Task<StoreLine> LineAsync()
     {
         var store = StoreLocation.Of(postgres is null ? new() { Sqlite = _net.Store } : new() { Postgres = postgres });
-        await StorePreparation.RunAsync(store, StorePreparation.All, Assert.Fail);
+        await StorePreparation.RunAsync(store, ClusterSchema.All, Assert.Fail);
         return new StoreLine(store);
     }
 }

@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Diagnostics;
 using System.IO.Compression;
 using ActorCluster.Chat;
+using ActorCluster.Hosting;
 using ActorCluster.Legacy;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -47,7 +48,7 @@ internal sealed class FormerCopy : IDisposable
 
     /// <summary>As a node's start does.</summary>
     /// <param name="waits">Told why, while it has to wait.</param>
-    public Task StartAsync(Action<string>? waits = null) => StorePreparation.RunAsync(
+    public Task StartAsync(Action<string>? waits = null) => ClusterSchema.PrepareAsync(
         Address, FormerRoom.All(Address, static _ => { }, Log, TimeProvider.System), waits ?? (why => Assert.Fail($"The start waits: {why}")));
 
     public DbConnection Open()

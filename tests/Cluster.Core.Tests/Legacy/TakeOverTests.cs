@@ -225,7 +225,7 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
         var items = await journal.ReadAsync(Shown(store, room), 0, int.MaxValue);
         Assert.Equal(
             room.Items.Where(i => i.Seq >= first).Select(i => (i.Seq, i.Kind, i.User, i.Text, i.At)),
-            items.Select(i => (i.Seq, i.Event is SaidEvent ? "message" : i.Event.GetType().Name.ToLowerInvariant(), i.Event.User, (i.Event as SaidEvent)?.Text, i.AtUnixMs)));
+            items.Select(i => (i.Seq, i.Event.Kind, i.Event.User, (i.Event as SaidEvent)?.Text, i.AtUnixMs)));
 
         var memory = store.Recover(Shown(store, room));
         Assert.Equal((room.Seq, room.Members.Length), (memory.Head, memory.Members));

@@ -1,3 +1,4 @@
+using ActorCluster.Diagnostics;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
 using Akka.Actor;
@@ -38,7 +39,7 @@ public sealed class DrainsTests(ITestOutputHelper output)
             await net.SayInRoomsAsync(ann);
         }
 
-        static bool Has(TestNode node, string type) => node.Node.Shards!.Latest().Shards.Any(s => s.Type == type && s.Count > 0 && s.Node.Port == node.Port);
+        static bool Has(TestNode node, string type) => node.Features.Get<DiagnosticsFeature>().Shards!.Latest().Shards.Any(s => s.Type == type && s.Count > 0 && s.Node.Port == node.Port);
     }
 
     private sealed class Echo : ReceiveActor

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorCluster.Hosting;
 using ActorCluster.Legacy;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -195,7 +196,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
     private protected virtual Task LocksCountAsync() => Task.CompletedTask;
 
     private protected Task PrepareAsync() =>
-        StorePreparation.RunAsync(Store, FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
+        ClusterSchema.PrepareAsync(Store, FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
 
     private protected async Task<(Life Life, MembershipTable Place)> RegisterAsync(string name)
     {

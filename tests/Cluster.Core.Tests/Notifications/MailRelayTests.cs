@@ -31,7 +31,7 @@ public sealed class MailRelayTests(ITestOutputHelper output)
 
         var ann = (await net.StartInOrderAsync("ann"))[0];
 
-        await TestCluster.UntilAsync("a mail, or a warning", () => !inbox.Mails.IsEmpty || ann.Node.Duties.Warnings.Any(warning => warning is not null));
+        await TestCluster.UntilAsync("a mail, or a warning", () => !inbox.Mails.IsEmpty || ann.Features.Stages.Warnings.Any(warning => warning is not null));
         Assert.Equal(isItsAuthority, !inbox.Mails.IsEmpty);
     }
 

@@ -30,7 +30,7 @@ public sealed class NotifierTests(ITestOutputHelper output)
         var nodes = await net.StartInOrderAsync("ann", "bob", "carl");
         using var store = new TestStore(nodes[0].Node.Store);
         await TestNet.UntilAsync("what was posted is noted", () => store.Execute("SELECT count(*) FROM ac_event WHERE told = 2") is 3L);
-        await TestNet.UntilAsync("ann warns", () => nodes[0].Node.Duties.Warnings.Any(w => $"{w}".StartsWith("Cluster:Notify:Mail fails", StringComparison.Ordinal)));
+        await TestNet.UntilAsync("ann warns", () => nodes[0].Features.Stages.Warnings.Any(w => $"{w}".StartsWith("Cluster:Notify:Mail fails", StringComparison.Ordinal)));
 
         await nodes[0].CrashAsync();
         inbox.OpenMail();

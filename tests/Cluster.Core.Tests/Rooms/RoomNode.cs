@@ -72,8 +72,8 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
         var node = new RoomNode(store, settings, config);
         var cluster = Cluster.Get(node.System);
         await cluster.JoinAsync(Cluster.Get((other ?? node).System).SelfAddress);
-        node.Rooms = await ChatRoomRegion.StartAsync(node.System, settings, node._journal, placement);
-        node.Host.Start(node.System, node.Rooms, await PresenceRegion.StartAsync(node.System, settings.Role, node._presence));
+        node.Rooms = await ChatRoomRegion.StartAsync(node.System, new RegionPlan(ChatRoomRegion.TypeName), settings, node._journal, placement);
+        node.Host.Start(node.System, node.Rooms, await PresenceRegion.StartAsync(node.System, new RegionPlan(PresenceRegion.TypeName), node._presence));
         return node;
     }
 

@@ -1,5 +1,6 @@
 using ActorCluster.Common;
 using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -56,7 +57,7 @@ public sealed class ClusterOptionsTests
     private static ClusterOptions Read(params (string Key, string Value)[] settings)
     {
         var akka = new AkkaConfigurationBuilder(new ServiceCollection(), "collab");
-        return ClusterNode.Of(akka.WithClusterNode(Section(settings))).Options;
+        return ClusterNode.Of(akka.WithClusterNode(Section(settings))).Get<OptionsFeature>().Options;
     }
 
     private static IConfigurationSection Section((string Key, string Value)[] settings)

@@ -1,6 +1,7 @@
 using System.Text;
 using ActorCluster.Common;
 using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
 using ActorCluster.Tests.Admin;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
@@ -81,7 +82,7 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
 
     public void Dispose() => File.Delete(_file);
 
-    private static ClusterOptions Read(string json) => NodeOf(json).Options;
+    private static ClusterOptions Read(string json) => NodeOf(json).Get<OptionsFeature>().Options;
 
     private static ClusterNode NodeOf(string json)
     {

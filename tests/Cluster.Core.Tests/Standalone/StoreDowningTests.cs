@@ -1,4 +1,4 @@
-using ActorCluster.Standalone;
+using ActorCluster.Membership;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
 using Akka.Actor;

@@ -93,12 +93,12 @@ public class BadInputTests(SharedNode shared)
     [Fact]
     public async Task A_token_that_is_forged_expired_or_of_another_user_opens_nothing()
     {
-        var tokens = new SessionToken([MemoryHost.Secret]);
+        var tokens = new SessionToken(() => [MemoryHost.Secret]);
         var client = new ClientId(7);
         var sound = tokens.Issue("ada", client, DateTimeOffset.UtcNow);
         foreach (var (user, token, says) in new[]
         {
-            ("ada", new SessionToken(["another secret"]).Issue("ada", client, DateTimeOffset.UtcNow), "not issued by this cluster"),
+            ("ada", new SessionToken(() => ["another secret"]).Issue("ada", client, DateTimeOffset.UtcNow), "not issued by this cluster"),
             ("ada", sound[..^4] + "AAAA", "not issued by this cluster"),
             ("ada", tokens.Issue("ada", client, DateTimeOffset.UtcNow - SessionToken.Lifetime - TimeSpan.FromMinutes(1)), "more than an hour"),
             ("eve", sound, "another user than eve"),

@@ -7,7 +7,7 @@ public class SessionTokenTests
 {
     private static readonly DateTimeOffset Now = new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly ClientId Client = new(new UInt128(17, 42));
-    private readonly SessionToken _tokens = new(["the newest secret", "the one before"]);
+    private readonly SessionToken _tokens = new(() => ["the newest secret", "the one before"]);
 
     [Fact]
     public void A_token_gives_its_client_back_to_its_user_for_its_lifetime()
@@ -71,8 +71,8 @@ public class SessionTokenTests
     [Fact]
     public void While_the_secret_is_rotated_tokens_of_both_are_good_and_later_those_of_the_old_are_not()
     {
-        var old = new SessionToken(["the one before"]).Issue("ada", Client, Now);
-        var rotated = new SessionToken(["the newest secret"]);
+        var old = new SessionToken(() => ["the one before"]).Issue("ada", Client, Now);
+        var rotated = new SessionToken(() => ["the newest secret"]);
         Assert.Equal(Client, _tokens.Check(old, "ada", Now, out _));
         Assert.Null(rotated.Check(old, "ada", Now, out _));
         Assert.Equal(Client, rotated.Check(_tokens.Issue("ada", Client, Now), "ada", Now, out _)); // New ones are made with the first.

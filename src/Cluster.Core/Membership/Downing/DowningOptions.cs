@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorCluster.Common;
 using ActorCluster.Downing;
 
 namespace ActorCluster.Hosting;
@@ -51,5 +52,5 @@ public sealed class DowningOptions
     /// <summary>How long a node may miss the store that others have, before its rooms go on elsewhere; twice <see cref="HeartbeatPause"/>, and 4 s, to 10 min.</summary>
     public TimeSpan SilentAfter { get; set; } = TimeSpan.FromSeconds(8);
 
-    internal ImmutableArray<string> WitnessList => ClusterOptions.Split(Witnesses);
+    internal ImmutableArray<string> WitnessList => CommaList.Split(Witnesses);
 }

@@ -1,6 +1,5 @@
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
-using ActorCluster.Persistence;
 using Akka.Configuration;
 
 namespace ActorCluster.Membership;
@@ -12,8 +11,6 @@ internal static class SettingsChecks
     {
         if (config.GetString("akka.cluster.downing-provider-class") is var provider && provider != typeof(DowningProvider).AssemblyQualifiedName)
             yield return $"akka.cluster.downing-provider-class is '{provider}': it and the store may each keep another side of a cut, and so stop both. Remove the setting.";
-        if (config.GetString($"{JournalSetup.Journal}.replay-filter.mode") is not "off" and var filter)
-            yield return $"{JournalSetup.Journal}.replay-filter.mode is '{filter}', which takes acknowledged events of a room that comes back to a node for a stranger's. Give off.";
         if (config.GetInt("akka.cluster.min-nr-of-members") is > 1 and var least)
             yield return $"akka.cluster.min-nr-of-members is {least}: with fewer no room opens, and no node can found the cluster. Give 1.";
         if (OfWatching(config.GetInt("akka.cluster.failure-detector.monitored-by-nr-of-members"), members) is { } blind) yield return blind;

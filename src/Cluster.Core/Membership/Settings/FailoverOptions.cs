@@ -1,6 +1,5 @@
 using System.Globalization;
 using ActorCluster.Common;
-using ActorCluster.Hosting;
 
 namespace ActorCluster.Controller;
 
@@ -30,7 +29,7 @@ public sealed class FailoverOptions
     internal IEnumerable<string> Faults()
     {
         if (Hours.Length > 0 && Window is null) yield return $"Cluster:Failover:Hours is '{Hours}'; give two times of day, for example 22:00-05:00.";
-        if (!ClusterOptions.Split(Prefer).All(PlainName.Is)) yield return $"Cluster:Failover:Prefer is '{Prefer}'; give names of nodes, separated by commas.";
+        if (!CommaList.Split(Prefer).All(PlainName.Is)) yield return $"Cluster:Failover:Prefer is '{Prefer}'; give names of nodes, separated by commas.";
     }
 
     private static TimeOnly? Time(string text) =>

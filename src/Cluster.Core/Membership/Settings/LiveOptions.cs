@@ -1,4 +1,3 @@
-using ActorCluster.Chat;
 using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Hosting;
@@ -10,6 +9,9 @@ namespace ActorCluster.Membership;
 /// <summary>The settings that all nodes share, and that change while they run. Never a path, a program or an address: whoever writes the store runs nothing by that.</summary>
 internal sealed class LiveOptions
 {
+    /// <summary>The number of shards of chat rooms. Nodes must agree on it for as long as a cluster runs.</summary>
+    public const int RoomShards = 256;
+
     public Affinity Affinity { get; set; }
 
     public FailoverOptions Failover { get; set; } = new();
@@ -22,10 +24,10 @@ internal sealed class LiveOptions
     /// <summary>Shards of rooms that an operator has moved, and to which node.</summary>
     public Dictionary<string, string> Pins { get; set; } = [];
 
-    public IEnumerable<string> NodeNames => [.. Modes.Keys, .. Pins.Values, .. ClusterOptions.Split(Failover.Prefer)];
+    public IEnumerable<string> NodeNames => [.. Modes.Keys, .. Pins.Values, .. CommaList.Split(Failover.Prefer)];
 
     /// <summary>What a node's configuration says of them.</summary>
-    public static LiveOptions Of(ClusterOptions options)
+    public static LiveOptions Of(RuntimeOptions options)
     {
         var own = new LiveOptions { Affinity = options.Affinity, Failover = options.Failover, Jobs = options.Jobs };
         if (options.Node.Mode != NodeMode.Worker) own.Modes[options.Node.Name] = options.Node.Mode;
@@ -40,7 +42,7 @@ internal sealed class LiveOptions
     [
         .. Failover.Faults(), .. Jobs.Faults(),
         .. Modes.Keys.Concat(Pins.Values).Where(node => !PlainName.Is(node)).Select(node => $"'{node}' is no name of a node; {PlainName.Mend}."),
-        .. Pins.Keys.Except(Enumerable.Range(0, ChatRoomRegion.Shards).Select(shard => $"{shard}"))
-            .Select(shard => $"{PinKey(shard)} names no shard; give 0 to {ChatRoomRegion.Shards - 1}."),
+        .. Pins.Keys.Except(Enumerable.Range(0, RoomShards).Select(shard => $"{shard}"))
+            .Select(shard => $"{PinKey(shard)} names no shard; give 0 to {RoomShards - 1}."),
     ];
 }

@@ -1,4 +1,3 @@
-using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Settings;
 
@@ -24,7 +23,7 @@ public sealed class LiveSettingsTests
     [Fact]
     public void A_node_brings_its_own_mode_anew_with_each_start()
     {
-        var live = LiveSettings.First.Joined("one", "ann", LiveOptions.Of(new ClusterOptions { Node = { Name = "ann", Mode = NodeMode.FrontEnd } }));
+        var live = LiveSettings.First.Joined("one", "ann", LiveOptions.Of(new RuntimeOptions { Node = { Name = "ann", Mode = NodeMode.FrontEnd } }));
         Assert.Equal(NodeMode.FrontEnd, live.Joined("one", "bob", new()).Options.Modes["ann"]);
         Assert.Empty(live.Joined("one", "ann", new()).Options.Modes);
     }

@@ -2,11 +2,12 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using ActorCluster.Common;
 using ActorCluster.Hosting;
-using ActorCluster.Membership;
+using ActorCluster.Storage;
+using Akka.Actor;
 using Akka.Configuration;
 using Microsoft.Extensions.Configuration;
 
-namespace ActorCluster.Standalone;
+namespace ActorCluster.Membership;
 
 /// <summary>Settings of an actor system that uses our downing or leases and nothing else: its section <c>actorcluster</c>, with the keys of a node.</summary>
 internal sealed partial class StandaloneOptions
@@ -16,7 +17,7 @@ internal sealed partial class StandaloneOptions
     public DowningOptions Downing { get; set; } = new();
 
     /// <exception cref="ConfigurationException">One line for each fault, with the keys as Akka spells them.</exception>
-    public static StandaloneOptions Of(Config config)
+    public static StandaloneOptions Of(Config config, StoreOptions? ofTheNode = null)
     {
         var values = new Dictionary<string, string?>();
         foreach (var section in (string[])[nameof(Store), nameof(Downing)])
@@ -30,9 +31,16 @@ internal sealed partial class StandaloneOptions
         }
         var options = new StandaloneOptions();
         var unread = ClusterOptionsBinder.Bind(options, new ConfigurationBuilder().AddInMemoryCollection(values).Build().GetSection("Cluster")).Faults;
-        string[] faults = [.. unread, .. ClusterOptionsValidator.Store(options.Store), .. DowningOptionsValidator.Faults(options.Downing, [])];
+        if (options.Store.IsEmpty && ofTheNode is not null) options.Store = ofTheNode;
+        string[] faults = [.. unread, .. options.Store.Faults(), .. DowningOptionsValidator.Faults(options.Downing, [])];
         return faults.Length == 0 ? options : throw new ConfigurationException(Spelled(string.Join('\n', faults)));
     }
+
+    /// <summary>The database of an actor system's leases: its node's, unless the application runs the cluster and names another one.</summary>
+    public static StoreAddress StoreOf(ActorSystem system) =>
+        NodeSetup.Of(system)?.Node is { } node && (node.OwnsCluster || !system.Settings.Config.HasPath("actorcluster.store"))
+            ? node.Store
+            : StoreLocation.Of(Of(system.Settings.Config).Store);
 
     /// <summary>A text with <c>actorcluster.downing.quorum-size</c> in place of <c>Cluster:Downing:QuorumSize</c>.</summary>
     public static string Spelled(string text) =>

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 
-namespace ActorCluster.Common;
+namespace ActorCluster.Lifecycle;
 
 /// <summary>A hosted service that acts only before or after the others.</summary>
 internal abstract class HostLifecycle : IHostedLifecycleService

@@ -12,7 +12,7 @@ public static class JobExtensions
     /// <typeparam name="T">The work; its constructor gets services of the program.</typeparam>
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
     /// <param name="kind">1 to 64 letters, digits, '-', '_' or '.'; null: of the type, as <c>export-room</c> of <c>ExportRoom</c>.</param>
-    /// <exception cref="InvalidOperationException"><see cref="ClusterNodeExtensions.WithClusterNode"/> was not called before.</exception>
+    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     /// <exception cref="ClusterStartException">The name cannot be, or is taken.</exception>
     public static AkkaConfigurationBuilder WithJob<T>(this AkkaConfigurationBuilder akka, string? kind = null)
         where T : class, IJob
@@ -20,6 +20,8 @@ public static class JobExtensions
         ArgumentNullException.ThrowIfNull(akka);
         kind = kind?.ToLowerInvariant() ?? ControllerNames.Of(typeof(T));
         if (!PlainName.Is(kind)) throw new ClusterStartException($"WithJob: the kind is '{kind}'; {PlainName.Mend}.");
-        return ClusterNode.Of(akka).Duties.JobKinds.TryAdd(kind, typeof(T)) ? akka : throw new ClusterStartException($"WithJob: there are two kinds named '{kind}'; rename one.");
+        return CoreFeatures.Of(akka).Get<JobsFeature>().Kinds.TryAdd(kind, typeof(T))
+            ? akka
+            : throw new ClusterStartException($"WithJob: there are two kinds named '{kind}'; rename one.");
     }
 }

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using ActorCluster.Membership;
 using Microsoft.Extensions.Logging;
 
-namespace ActorCluster.Common;
+namespace ActorCluster.Lifecycle;
 
 /// <summary>Work in the background that is stopped together. One that throws is logged, and begun again. Thread-safe.</summary>
 internal sealed class BackgroundLoops

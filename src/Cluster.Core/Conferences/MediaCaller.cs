@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
-using ActorCluster.Conferences;
-using ActorCluster.Hosting;
 using ActorCluster.Media;
+using ActorCluster.Membership;
 using ActorCluster.Rooms;
 using Akka.Actor;
 
-namespace ActorCluster.Commands;
+namespace ActorCluster.Conferences;
 
 /// <summary>Carries what people ask of media servers to the node over which their conference goes. Thread-safe.</summary>
 internal interface IMediaCalls
@@ -18,11 +17,11 @@ internal interface IMediaCalls
 }
 
 /// <inheritdoc />
-internal sealed class MediaCaller(ClusterNode node, IChatHost host, TimeProvider time) : IMediaCalls
+internal sealed class MediaCaller(NodeState node, MediaOptions options, IRoomHost host, TimeProvider time) : IMediaCalls
 {
     private static readonly TimeSpan AnswerWithin = MediaTimes.CallMax + TimeSpan.FromSeconds(1);
 
-    public ImmutableArray<IceServer> IceServersFor(string person) => IceServer.For(node.Options.Media, person, time.GetUtcNow());
+    public ImmutableArray<IceServer> IceServersFor(string person) => IceServer.For(options, person, time.GetUtcNow());
 
     public async Task<MediaReply> CallAsync(string conference, string person, MediaRequest request)
     {

@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Admin;
+
+/// <summary>The audit log, and the secret that signs tokens of clients and operators.</summary>
+/// <param name="node">The node's state.</param>
+/// <param name="configured">The values of <c>Cluster:Secret</c>. Without any, the nodes share a random one through the database.</param>
+internal sealed class AdminFeature(NodeState node, ImmutableArray<string> configured) : NodeFeature, IPreparationStep
+{
+    public static readonly IReadOnlyList<Migration> Tables =
+    [
+        new("audit", 1, store => [AuditTable.Statement(store)]),
+        new("secret", 1, store => [$"CREATE TABLE IF NOT EXISTS {store.Table(SecretTable)}(one INTEGER PRIMARY KEY CHECK (one = 1), secret TEXT NOT NULL)"]),
+    ];
+
+    private const string SecretTable = "ac_secret";
+
+    private string _shared = "";
+
+    /// <summary>The first one signs. Empty until the database was read, if none is configured.</summary>
+    public ImmutableArray<string> Secrets { get; private set; } = configured;
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
+
+    public override IPreparationStep? Schema(NodeContext context) => Secrets.IsEmpty ? this : null;
+
+    async Task<string?> IPreparationStep.AfterMigrationsAsync(StoreSession db)
+    {
+        var table = node.Store.Table(SecretTable);
+        await db.RunAsync($"INSERT INTO {table} VALUES(1, @secret) ON CONFLICT DO NOTHING", ("secret", RandomNumberGenerator.GetHexString(64)))
+            .ConfigureAwait(false);
+        _shared = (string)(await db.AskAsync($"SELECT secret FROM {table}").ConfigureAwait(false))!;
+        return null;
+    }
+
+    Task IPreparationStep.CommittedAsync(StoreSession db)
+    {
+        Secrets = [_shared];
+        return Task.CompletedTask;
+    }
+}

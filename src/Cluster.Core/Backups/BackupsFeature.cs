@@ -1,0 +1,27 @@
+using ActorCluster.Controllers;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Backups;
+
+/// <summary>Scheduled backups, if a folder is configured.</summary>
+internal sealed class BackupsFeature : NodeFeature
+{
+    public static readonly IReadOnlyList<Migration> Tables = [new("backups", 1, BackupFolder.Statements)];
+
+    private readonly BackupController? _backups;
+
+    public BackupsFeature(NodeState node, ControllerRegistry controllers, BackupOptions options)
+    {
+        if (options.Folder.Length == 0) return;
+        _backups = new BackupController(node.Store, options, TimeProvider.System);
+        controllers.Add(BackupController.Name, null, services => _backups.NewTerm(services.GetRequiredService<ILogger<BackupController>>()));
+    }
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
+
+    public override IEnumerable<string?> Warnings => _backups?.Warnings ?? [];
+}

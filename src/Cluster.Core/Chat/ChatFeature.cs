@@ -1,0 +1,36 @@
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Rooms;
+using ActorCluster.Sharding;
+using Akka.Actor;
+
+namespace ActorCluster.Chat;
+
+/// <summary>Public rooms, private rooms and direct conversations.</summary>
+internal sealed class ChatFeature(NodeState node, RoomServices rooms) : RoomKindFeature(node, rooms, ChatRoomRegion.TypeName)
+{
+    public override IReadOnlyList<WireType> WireTypes => RoomWire.Types;
+
+    protected override string ProbeKey => $"\u0001{Node.Name}";
+
+    public override IRoomRules? NewRules(string key) => ConferenceKey.Is(key) ? null : new ChatRoom(key);
+
+    public override Task BeforeJoiningAsync(NodeContext context)
+    {
+        if (Plan is not null) context.WarmUps.Add(RoomWarmUp.RunAsync(context.System, ProbeKey, Rooms.Journal));
+        return Task.CompletedTask;
+    }
+
+    public override Task RegionsStartedAsync(NodeContext context, NodeLife life)
+    {
+        if (Plan is not null) Rooms.Journal.Files.KeepTidy();
+        return Task.CompletedTask;
+    }
+
+    protected override Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan)
+    {
+        var placement = ShardRegions.NewPlacement(Node, new ShardHomes(Node.Store, Node.Events));
+        return ChatRoomRegion.StartAsync(context.System, plan, Rooms.Settings, Rooms.Journal, placement, Rooms.Notice);
+    }
+}

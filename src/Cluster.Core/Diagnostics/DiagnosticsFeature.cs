@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using ActorCluster.Diagnosis;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Sharding;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Diagnostics;
+
+/// <summary>Checks the node, its regions and the database for as long as the node runs.</summary>
+internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFeature> regions) : NodeFeature
+{
+    public static readonly IReadOnlyList<Migration> Tables = [new("findings", 1, FindingTable.Statements)];
+
+    private volatile NodeDiagnostics? _diagnostics;
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
+
+    /// <summary>Faults first.</summary>
+    public ImmutableArray<Finding> Findings => _diagnostics?.Findings ?? [];
+
+    /// <inheritdoc cref="NodeDiagnostics.IsUnfenced" />
+    public bool IsUnfenced => _diagnostics is { IsUnfenced: true };
+
+    /// <summary>Null before the node looks for the others.</summary>
+    public ShardCensus? Shards { get; private set; }
+
+    public override void Joining(NodeContext context, NodeLife life) => Shards = new ShardCensus(context.System);
+
+    public override Task RegionsStartedAsync(NodeContext context, NodeLife life)
+    {
+        ImmutableArray<string> ours = [.. regions.Select(region => region.Plan?.Name).OfType<string>()];
+        _diagnostics = new NodeDiagnostics(context.System, life, node.Store, ours, context.Warnings, context.Log)
+        {
+            Logged = context.Doubts,
+            OnlyReports = !node.OwnsCluster,
+        };
+        return _diagnostics.StartAsync(node.Times.ExaminedEvery);
+    }
+
+    public override void Serve(NodeContext context, NodeLife life) =>
+        node.Meters.Show("node.findings", "finding", "Faults and warnings of the diagnostics.", () => Findings.Length);
+}

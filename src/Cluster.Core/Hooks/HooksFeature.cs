@@ -1,0 +1,66 @@
+using ActorCluster.Common;
+using ActorCluster.Controller;
+using ActorCluster.Controllers;
+using ActorCluster.Events;
+using ActorCluster.Jobs;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using Akka.Actor;
+
+namespace ActorCluster.Hooks;
+
+/// <summary>The operator's scripts and checkers, and the node controller, whose work runs between two of these scripts.</summary>
+internal sealed class HooksFeature : NodeFeature, IController
+{
+    private readonly NodeState _node;
+    private readonly ControllerRegistry _controllers;
+    private readonly HookOptions _options;
+    private readonly JobsFeature _jobs;
+    private readonly Script _script;
+    private readonly Checkers _checkers;
+    private NodeHooks? _hooks;
+
+    public HooksFeature(NodeState node, ControllerRegistry controllers, HookOptions options, Dictionary<string, CheckerOptions> checkers, JobsFeature jobs)
+    {
+        _node = node;
+        _controllers = controllers;
+        _options = options;
+        _jobs = jobs;
+        _script = new Script(node.Name, options.Timeout);
+        _checkers = new Checkers(node.Name, [.. checkers.Select(c => new Checker(c.Key, c.Value, _script, node.Store))], node.Events);
+        controllers.Times = controllers.Times with { SwitchWithin = controllers.Times.SwitchWithin + options.ControllerStopsWithin };
+    }
+
+    public override IEnumerable<string?> Warnings => [.. _checkers.Warnings, _hooks?.Warning];
+
+    public override void Configure(NodeContext context)
+    {
+        if (_jobs.Kinds.Count + _options.ControllerStart.Count + _options.ControllerStop.Count > 0)
+            _controllers.Add(ControllerRegistry.NodeController, null, _ => this, isUnfit: () => _hooks!.IsUnfit);
+    }
+
+    /// <summary>The start hook may mount the database.</summary>
+    public override Task BeforeDatabaseAsync(NodeContext context)
+    {
+        _hooks = new NodeHooks(_options, _script, text => _node.Events.Tell(ClusterEvent.New(ClusterEvent.Checker, _node.Name, text)), context.Log);
+        return _hooks.StartAsync(context.Stopping);
+    }
+
+    public override Task BeforeJoiningAsync(NodeContext context) => _checkers.PassAsync(context.Waits, context.Stopping);
+
+    public override Task JoinedAsync(NodeContext context, NodeLife life) =>
+        _checkers.DrainAsync(life, new Drains(_node, TimeProvider.System), context.Stopping);
+
+    public override void Serve(NodeContext context, NodeLife life) =>
+        context.WhileServing.Start(stop => _checkers.RunAsync(life, new Drains(_node, TimeProvider.System), context.Restart, stop), context.Log);
+
+    public override Task StoppedAsync() => _hooks is null || IsSecondStart() ? Task.CompletedTask : _hooks.StopAsync();
+
+    Task IController.RunAsync(ControllerTerm term, CancellationToken stop) => _hooks!.AroundAsync(term, () => _jobs.RunSchedulesAsync(stop), stop);
+
+    /// <summary>The start was rejected while a node of the same name runs on this host, whose services the stop hook would end.</summary>
+    private bool IsSecondStart() =>
+        _node.Life is { Ended: { IsCompleted: true, Result.ExitCode: ExitCodes.Refused } } life
+        && life.Roster.Lives.Any(other => other.State != LifeState.Out && other.Id != life.Self.Id && other.Name == life.Self.Name
+            && Address.Parse(other.Address).Host == Address.Parse(life.Self.Address).Host);
+}

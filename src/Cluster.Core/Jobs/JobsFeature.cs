@@ -1,0 +1,69 @@
+using ActorCluster.Controllers;
+using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Jobs;
+
+/// <summary>Takes jobs in, runs those of the application's kinds, and runs the schedules while this node is the node controller.</summary>
+internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers, Dictionary<string, ScheduleOptions> schedules) : NodeFeature
+{
+    public static readonly IReadOnlyList<Migration> Tables = [new("jobs", 1, store => JobSchema.Statements(store))];
+
+    private readonly StoreLine _line = new(node.Store);
+    private readonly TaskCompletionSource<JobIntake> _intake = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private JobWorker? _worker;
+    private volatile JobScheduler? _scheduler;
+
+    /// <summary>Can be added to until the actor system starts.</summary>
+    public Dictionary<string, Type> Kinds { get; } = [];
+
+    /// <summary>Completes once the node is a member.</summary>
+    public Task<JobIntake> Intake => _intake.Task;
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
+
+    public override IEnumerable<string?> Warnings => [.. _scheduler?.Warnings ?? [], _worker?.Warning];
+
+    public override void Configure(NodeContext context)
+    {
+        foreach (var (name, schedule) in schedules.Where(s => !Kinds.ContainsKey(s.Value.Job.ToLowerInvariant())))
+        {
+            var known = string.Join(", ", Kinds.Keys.DefaultIfEmpty("none"));
+            throw new ClusterStartException($"Cluster:Schedules:{name}:Job is '{schedule.Job}'; give a kind that this program has: {known}.");
+        }
+    }
+
+    public override Task JoinedAsync(NodeContext context, NodeLife life)
+    {
+        var intake = new JobIntake(_line, () => life.Roster, Kinds.Keys, () => _worker?.Wake());
+        context.WhileAlive.Start(intake.RunAsync, context.Log);
+        _intake.SetResult(intake);
+        return Task.CompletedTask;
+    }
+
+    public override void Serve(NodeContext context, NodeLife life)
+    {
+        node.Meters.Show("jobs.queued", "job", "Jobs that wait; reported by the controller's node.", () => _scheduler?.Queued ?? 0);
+        if (Kinds.Count == 0) return;
+        _worker = new JobWorker(life, _line, Kinds, () => controllers.NodeControllerLife, context.Services, node.Meters);
+        context.WhileServing.Start(_worker.RunAsync, context.Log);
+    }
+
+    /// <summary>The node controller's work for one term.</summary>
+    public async Task RunSchedulesAsync(CancellationToken stop)
+    {
+        var scheduler = _scheduler = new JobScheduler(_line, schedules, () => node.Roster.Live.Options.Jobs);
+        try
+        {
+            await Task.Run(() => scheduler.RunAsync(stop), stop).WaitAsync(stop).ConfigureAwait(false);
+        }
+        finally
+        {
+            _scheduler = null;
+        }
+    }
+
+    public override Task StoppedAsync() => _line.DisposeAsync().AsTask();
+}

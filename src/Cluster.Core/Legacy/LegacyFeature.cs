@@ -1,0 +1,25 @@
+using ActorCluster.Commands;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Legacy;
+
+/// <summary>Takes over the rooms that the former engine left in the database.</summary>
+internal sealed class LegacyFeature(NodeState node, ChatHost host) : NodeFeature
+{
+    public static readonly IReadOnlyList<Migration> Tables = [new("take-over", 1, TakeOver.Statements)];
+
+    private TakeOver? _takeOver;
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
+
+    public override IPreparationStep Schema(NodeContext context) =>
+        _takeOver = FormerRoom.All(node.Store, progress => node.WaitsFor = progress, context.Log, TimeProvider.System);
+
+    public override Task BeforeJoiningAsync(NodeContext context)
+    {
+        host.FormerNames = _takeOver!.Renamed;
+        return Task.CompletedTask;
+    }
+}

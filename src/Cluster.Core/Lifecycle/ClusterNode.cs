@@ -1,0 +1,84 @@
+using System.Runtime.CompilerServices;
+using ActorCluster.Controllers;
+using ActorCluster.Hosting;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+using Akka.Hosting;
+using Microsoft.Extensions.Configuration;
+
+namespace ActorCluster.Lifecycle;
+
+/// <summary>The features of one actor system. A host has one node incarnation; to rejoin, the application builds another host.</summary>
+internal sealed class ClusterNode
+{
+    private static readonly ConditionalWeakTable<AkkaConfigurationBuilder, ClusterNode> s_nodes = [];
+
+    private readonly List<NodeFeature> _features;
+
+    private ClusterNode(NodeState state, IConfigurationSection settings, Func<ControllerRegistry, MembershipFeature> membership)
+    {
+        State = state;
+        Settings = settings;
+        Controllers = new ControllerRegistry(settings, state.Store.IsPostgres);
+        Membership = membership(Controllers);
+        _features = [Membership, new ControllersFeature(state, Controllers)];
+        Stages = new NodeStages(state, Membership, _features, Doubts, Migrations);
+    }
+
+    public NodeState State { get; }
+
+    /// <summary>The section that the options came from; empty if the application gave none.</summary>
+    public IConfigurationSection Settings { get; }
+
+    public ControllerRegistry Controllers { get; }
+
+    public MembershipFeature Membership { get; }
+
+    public NodeStages Stages { get; }
+
+    /// <summary>Warnings about settings that are probably mistakes. They are logged at the start.</summary>
+    public List<string> Doubts { get; } = [];
+
+    /// <summary>Tables of the application's own, which are created after ours.</summary>
+    public List<Migration> Migrations { get; } = [];
+
+    /// <summary>The node of an actor system. If the application runs its own cluster and there is none yet, one is added.</summary>
+    /// <exception cref="InvalidOperationException">The actor system has no cluster.</exception>
+    /// <exception cref="ClusterStartException">There is no database that the node can use.</exception>
+    public static ClusterNode Of(AkkaConfigurationBuilder akka) => Find(akka) ?? ExistingCluster.Attach(akka, section: null);
+
+    public static ClusterNode? Find(AkkaConfigurationBuilder akka) => s_nodes.TryGetValue(akka, out var node) ? node : null;
+
+    /// <summary>Gives an actor system its node. The caller decides when <see cref="NodeStages"/> starts.</summary>
+    public static ClusterNode Add(
+        AkkaConfigurationBuilder akka, NodeState state, IConfigurationSection settings, Func<ControllerRegistry, MembershipFeature> membership)
+    {
+        var node = new ClusterNode(state, settings, membership);
+        s_nodes.Add(akka, node);
+        akka.AddSetup(new NodeSetup(state));
+        return node;
+    }
+
+    /// <summary>Rejects a call that would give an actor system a second node.</summary>
+    /// <exception cref="InvalidOperationException">It has one.</exception>
+    public static void ExpectNone(AkkaConfigurationBuilder akka, string call)
+    {
+        if (Find(akka) is null) return;
+        throw new InvalidOperationException(
+            $"{call} comes too late. Call either WithClusterNode or WithClusterStore, once, before WithChatRooms, WithController and the like.");
+    }
+
+    /// <summary>To be called before the actor system starts.</summary>
+    public T Add<T>(T feature)
+        where T : NodeFeature
+    {
+        _features.Add(feature);
+        return feature;
+    }
+
+    public T? Find<T>()
+        where T : NodeFeature => _features.OfType<T>().FirstOrDefault();
+
+    public T Get<T>()
+        where T : NodeFeature => _features.OfType<T>().First();
+}

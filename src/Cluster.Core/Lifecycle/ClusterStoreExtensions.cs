@@ -1,0 +1,52 @@
+using ActorCluster.Common;
+using ActorCluster.Controller;
+using ActorCluster.Controllers;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using Akka.Hosting;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>For an application that runs its own Akka.NET cluster.</summary>
+public static class ClusterStoreExtensions
+{
+    /// <summary>
+    /// Names the database for our tables, and gives the other settings. Without this call, or if the section names no database, the tables
+    /// go into the database of the application's SQL journal.
+    /// </summary>
+    /// <param name="akka">The builder inside <c>AddAkka</c>: after <c>WithClustering</c>, before <c>WithChatRooms</c> and the like.</param>
+    /// <param name="section">The section <c>Cluster</c>, or just a section with the key <c>Sqlite</c> or <c>Postgres</c>.</param>
+    /// <exception cref="InvalidOperationException">The actor system has no cluster, or the call comes too late.</exception>
+    /// <exception cref="ClusterStartException">Settings are invalid, or there is no usable database; one line for each fault.</exception>
+    public static AkkaConfigurationBuilder WithClusterStore(this AkkaConfigurationBuilder akka, IConfigurationSection section)
+    {
+        ArgumentNullException.ThrowIfNull(akka);
+        ArgumentNullException.ThrowIfNull(section);
+        ClusterNode.ExpectNone(akka, nameof(WithClusterStore));
+        ExistingCluster.Attach(akka, NamesADatabase(section) ? AsStoreOfACluster(section) : section);
+        return akka;
+    }
+
+    /// <summary>Adds <see cref="IControllers"/> and <see cref="IDrains"/>. <c>AddClusterServices</c> of ActorCluster.Core includes it.</summary>
+    public static IServiceCollection AddClusterRuntime(this IServiceCollection services)
+    {
+        ArgumentNullException.ThrowIfNull(services);
+        if (services.Any(service => service.ServiceType == typeof(ClusterNode))) return services;
+        return services
+            .AddSingleton(provider => ClusterNode.Of(provider.GetRequiredService<AkkaConfigurationBuilder>()))
+            .AddSingleton(provider => provider.GetRequiredService<ClusterNode>().State)
+            .AddSingleton(provider => provider.GetRequiredService<ClusterNode>().Controllers)
+            .AddSingleton<IControllers, ControllerClient>()
+            .AddSingleton<IDrains>(provider => new Drains(provider.GetRequiredService<NodeState>(), TimeProvider.System));
+    }
+
+    private static bool NamesADatabase(IConfigurationSection section) =>
+        section[nameof(StoreOptions.Sqlite)] is not null || SecretFiles.IsGiven(section, nameof(StoreOptions.Postgres));
+
+    private static IConfigurationSection AsStoreOfACluster(IConfigurationSection store) => new ConfigurationBuilder()
+        .AddInMemoryCollection(store.AsEnumerable(makePathsRelative: true).Select(pair => KeyValuePair.Create($"Cluster:Store:{pair.Key}", pair.Value)))
+        .Build()
+        .GetSection("Cluster");
+}

@@ -1,0 +1,33 @@
+using ActorCluster.Controllers;
+using ActorCluster.Membership;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Lifecycle;
+
+/// <summary>Runs the node's controllers while it serves.</summary>
+internal sealed class ControllersFeature(NodeState node, ControllerRegistry controllers) : NodeFeature
+{
+    public override IEnumerable<string?> Warnings => controllers.Host?.Warnings ?? [];
+
+    /// <summary>After <see cref="NodeFeature.Configure"/>, in which other features add theirs.</summary>
+    public override Task BeforeDatabaseAsync(NodeContext context)
+    {
+        controllers.RejectUnknownSettings();
+        return Task.CompletedTask;
+    }
+
+    public override void Serve(NodeContext context, NodeLife life)
+    {
+        node.Meters.Show(
+            "controllers.held", "controller", "Controllers that run here.", () => controllers.Host?.Rows.Count(row => row.Life == life.Self.Id) ?? 0);
+        if (controllers.Setups.IsEmpty) return;
+        controllers.Host = new ControllerHost(
+            controllers.Setups, life, node.Store, controllers.Times, context.Services.GetRequiredService<IServiceScopeFactory>(), node.Events,
+            context.Services.GetRequiredService<ILogger<ControllerHost>>());
+    }
+
+    public override Task StopServingAsync() => controllers.Host?.LeaveAsync(isToldToStop: node.End is null) ?? Task.CompletedTask;
+
+    public override Task LeftAsync() => controllers.Host?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+}

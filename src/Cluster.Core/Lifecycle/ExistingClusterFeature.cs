@@ -1,0 +1,41 @@
+using ActorCluster.Membership;
+using ActorCluster.Standalone;
+using Akka.Actor;
+using Akka.Cluster;
+
+namespace ActorCluster.Lifecycle;
+
+/// <summary>Membership in a cluster that the application runs: a row that follows Akka.Cluster, for controllers, jobs and media.</summary>
+internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature(node, known: null)
+{
+    /// <summary>Akka.Remote's default, for which our messages are sized.</summary>
+    private const int FrameBytesMin = 128_000;
+
+    public override IEnumerable<string?> Warnings => [OfFrames(), .. base.Warnings];
+
+    public override async Task<NodeLife> CreateAsync(NodeContext context)
+    {
+        var system = context.System;
+        var cluster = Cluster.Get(system);
+        if (cluster.DowningProvider is StoreDowningProvider)
+        {
+            var provided = await NodeSetup.Of(system)!.OfDowningProvider.Task.WaitAsync(context.Stopping).ConfigureAwait(false);
+            if (provided.Database == Node.Origin!.Here) return provided.Life;
+        }
+
+        var table = MembershipTable.At(Node.Store, Node.Times);
+        var self = Node.NewRow(cluster);
+        var life = new NodeLife(system, table, self, new Following(cluster, table, self), DowningRules.Default, Node.Times, context.Log);
+        Action<Address> ignore = static _ => { };
+        system.ActorOf(Props.Create(() => new CrashEvidence(life.Suspect, ignore)), "actorcluster-crash-evidence");
+        return life;
+    }
+
+    private string? OfFrames()
+    {
+        const string Key = "akka.remote.dot-netty.tcp.maximum-frame-size";
+        return Node.System?.Settings.Config.GetByteSize(Key, null) is < FrameBytesMin and var bytes
+            ? $"{Key} is {bytes} bytes, so Akka.Remote drops our larger messages. Give {FrameBytesMin}b or more."
+            : null;
+    }
+}

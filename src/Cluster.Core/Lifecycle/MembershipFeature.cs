@@ -1,0 +1,78 @@
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Lifecycle;
+
+/// <summary>The first feature of each node: its row in the membership table, and the settings that all nodes share.</summary>
+internal abstract class MembershipFeature(NodeState node, KnownStore? known) : NodeFeature
+{
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(50);
+
+    private readonly DatabaseCheck _check = new(node.Store, known);
+
+    public override IReadOnlyList<Migration> Migrations => DatabaseCheck.Schema;
+
+    public override IEnumerable<string?> Warnings => [Node.Origin?.Warning, Node.Life?.Roster.Live.Refusal(isAnybodyIn: true)];
+
+    /// <summary>The node has compared its settings with the cluster's.</summary>
+    public bool HasSharedSettings { get; private set; }
+
+    protected NodeState Node { get; } = node;
+
+    /// <summary>Returns the node's incarnation. It is started after the stage <see cref="NodeFeature.Joining"/>.</summary>
+    public abstract Task<NodeLife> CreateAsync(NodeContext context);
+
+    public override IPreparationStep Schema(NodeContext context) => _check;
+
+    public override Task BeforeJoiningAsync(NodeContext context)
+    {
+        Node.Origin = _check.Origin;
+        return Task.CompletedTask;
+    }
+
+    public override void Joining(NodeContext context, NodeLife life) => life.StoreWentBack += context.Log.WentBack;
+
+    public override async Task JoinedAsync(NodeContext context, NodeLife life)
+    {
+        await ShareSettingsAsync(context, life).ConfigureAwait(false);
+        context.WhileAlive.Start(Node.Events.RunAsync, context.Log);
+        if (Node.Origin is { } origin && origin.Here != origin.Before) Node.Events.Note(db => origin.WriteAsync(db, Node.Store));
+    }
+
+    public override void Serve(NodeContext context, NodeLife life)
+    {
+        Node.Meters.Show(
+            "node.serving", "node", "1 while this node is a member and reaches the database.", () => Node.State == HostState.Serving ? 1 : 0);
+        Node.Meters.Show("members.heard", "node", "Members that this node hears, itself included.", () => life.Roster.In.Count(life.IsHeard));
+    }
+
+    public override async Task StoppedAsync()
+    {
+        await Node.AdminLine.DisposeAsync().ConfigureAwait(false);
+        Node.Meters.Dispose();
+    }
+
+    /// <summary>Adds this node's values to the shared settings, and waits until it has read the result.</summary>
+    private async Task ShareSettingsAsync(NodeContext context, NodeLife life)
+    {
+        var own = LiveOptions.Of(Node.Options);
+        var shared = life.Roster.Live;
+        while (!life.Ended.IsCompleted && (WithOwn(shared) != shared || life.Roster.Live.Version < shared.Version))
+        {
+            try
+            {
+                shared = await Node.AdminLine.TransactAsync(db => new SettingTable(Node.Store, db).ChangeAsync(WithOwn)).ConfigureAwait(false);
+            }
+            catch (StoreUnavailableException)
+            {
+                // The database heartbeat reports it.
+            }
+            life.Wake();
+            await Task.Delay(RetryAfter, context.Stopping).ConfigureAwait(false);
+        }
+        foreach (var difference in life.Roster.Live.DifferencesTo(own)) context.Log.Differs(difference.Key, difference.Here, difference.Cluster);
+        HasSharedSettings = true;
+
+        LiveSettings WithOwn(LiveSettings settings) => settings.Joined(life.Roster.Cluster, life.Self.Name, own);
+    }
+}

@@ -1,0 +1,47 @@
+using ActorCluster.Membership;
+using Akka.Actor;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Lifecycle;
+
+/// <summary>What the stages of a feature are given.</summary>
+/// <param name="node">The node's state.</param>
+/// <param name="system">Its actor system.</param>
+/// <param name="services">The application's services.</param>
+/// <param name="log">The node's log.</param>
+internal sealed class NodeContext(NodeState node, ActorSystem system, IServiceProvider services, ILogger log)
+{
+    public ActorSystem System { get; } = system;
+
+    public IServiceProvider Services { get; } = services;
+
+    public ILogger Log { get; } = log;
+
+    /// <summary>Cancelled when the application stops.</summary>
+    public required CancellationToken Stopping { get; init; }
+
+    /// <summary>Warnings about settings that were logged at the start.</summary>
+    public required IReadOnlyList<string> Doubts { get; init; }
+
+    /// <summary>The current warnings of all features.</summary>
+    public required Func<IEnumerable<string>> Warnings { get; init; }
+
+    /// <summary>Ends this incarnation gracefully, for a reason that a restart may fix.</summary>
+    public required Action<string> Restart { get; init; }
+
+    /// <summary>The node joins once these have ended: coordinators wait for a member's regions from the moment that it is one.</summary>
+    public List<Task> WarmUps { get; } = [];
+
+    /// <summary>Stopped when the node stops serving.</summary>
+    public BackgroundLoops WhileServing { get; } = new();
+
+    /// <summary>Stopped when the incarnation has ended.</summary>
+    public BackgroundLoops WhileAlive { get; } = new();
+
+    /// <summary>Shows in the health check what the start waits for, and logs the first reason.</summary>
+    public void Waits(string reason)
+    {
+        if (node.WaitsFor is null) Log.Waits(reason);
+        node.WaitsFor = reason;
+    }
+}

@@ -1,0 +1,254 @@
+using System.Diagnostics;
+using ActorCluster.Common;
+using ActorCluster.Hosting;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Lifecycle;
+
+/// <summary>Runs the stages of <see cref="NodeFeature"/>, and stops them in reverse.</summary>
+internal sealed class NodeStages
+{
+    private static readonly TimeSpan ProbePassesWithin = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ProbeEvery = TimeSpan.FromMilliseconds(200);
+
+    private readonly NodeState _node;
+    private readonly MembershipFeature _membership;
+    private readonly IReadOnlyList<NodeFeature> _features;
+    private readonly IReadOnlyList<string> _doubts;
+    private readonly IReadOnlyList<Migration> _ownMigrations;
+    private readonly Lazy<Task> _stoppedServing;
+    private readonly Lazy<Task> _stopped;
+    private NodeContext? _context;
+    private IHostApplicationLifetime? _host;
+
+    public NodeStages(
+        NodeState node, MembershipFeature membership, IReadOnlyList<NodeFeature> features, IReadOnlyList<string> doubts, IReadOnlyList<Migration> ownMigrations)
+    {
+        _node = node;
+        _membership = membership;
+        _features = features;
+        _doubts = doubts;
+        _ownMigrations = ownMigrations;
+        _stoppedServing = new(() => Task.WhenAll([.. features.Reverse().Select(f => f.StopServingAsync()), _context?.WhileServing.StopAsync() ?? Task.CompletedTask]));
+        _stopped = new(StopFeaturesAsync);
+    }
+
+    public IEnumerable<string> Warnings => _features.SelectMany(feature => feature.Warnings).OfType<string>();
+
+    private bool IsToldToStop => _host?.ApplicationStopping.IsCancellationRequested == true;
+
+    /// <summary>Runs the first stage, which waits for nothing.</summary>
+    /// <exception cref="ClusterStartException">The node must not start.</exception>
+    public void Configure(ActorSystem system)
+    {
+        var services = DependencyResolver.For(system).Resolver.GetService<IServiceProvider>();
+        _host = services.GetService<IHostApplicationLifetime>();
+        _node.System = system;
+        _context = new NodeContext(_node, system, services, services.GetRequiredService<ILoggerFactory>().CreateLogger("ActorCluster.Hosting.ClusterNode"))
+        {
+            Stopping = _host?.ApplicationStopping ?? CancellationToken.None,
+            Doubts = _doubts,
+            Warnings = () => Warnings,
+            Restart = Restart,
+        };
+        ThreadPoolGuard.Start();
+        try
+        {
+            foreach (var feature in _features) feature.Configure(_context);
+        }
+        finally
+        {
+            foreach (var doubt in _doubts) _context.Log.Doubtful(doubt);
+        }
+    }
+
+    /// <summary>Returns when the node is ready, or when its incarnation has ended and the host was told to stop.</summary>
+    /// <remarks>A rejected start is logged and not thrown: Akka.Hosting would add its own words to the one line that says why.</remarks>
+    public async Task StartAsync(ActorSystem system)
+    {
+        try
+        {
+            if (_context is null) Configure(system);
+            await RunAsync(_context!).ConfigureAwait(false);
+        }
+        catch (ClusterStartException refused)
+        {
+            _context!.Log.Refused(refused.Message);
+            EndWith(new NodeEnd(refused.ExitCode, refused.Message, BeginsAnew: false));
+        }
+        catch (OperationCanceledException) when (IsToldToStop)
+        {
+            // The application stopped while the node waited for the database, or for other nodes.
+        }
+        catch (Exception cause) when (!_node.OwnsCluster)
+        {
+            // Nobody awaits this start. A member without its regions would hold up the coordinators of all others.
+            if (IsToldToStop || _node.IsStopping) return;
+            _context!.Log.Failed(cause);
+            EndWith(new NodeEnd(ExitCodes.Invariant, cause.Message, BeginsAnew: false));
+        }
+        if (_node.End is not null) _host?.StopApplication();
+    }
+
+    /// <summary>Sends clients and controllers to other nodes. From then on this node takes none.</summary>
+    public Task StopServingAsync()
+    {
+        _node.IsStopping = true;
+        _node.Life?.BeginLeaving();
+        return _stoppedServing.Value;
+    }
+
+    /// <summary>Waits until nothing of this incarnation runs any more, so that the next can take its place.</summary>
+    public async Task StopAsync()
+    {
+        if (_node.System is { WhenTerminated.IsCompleted: false } system)
+            await CoordinatedShutdown.Get(system).Run(CoordinatedShutdown.ClrExitReason.Instance).ConfigureAwait(false);
+        await _stopped.Value.ConfigureAwait(false);
+    }
+
+    private async Task RunAsync(NodeContext context)
+    {
+        context.Log.Starts(_node.Name, StoreLocation.Describe(_node.Store), Cluster.Get(context.System).SelfAddress.ToString());
+        StopWithTheActorSystem(context.System);
+        await EachAsync(feature => feature.BeforeDatabaseAsync(context)).ConfigureAwait(false);
+
+        await StorePreparation.RunAsync(
+            _node.Store, [.. _features.SelectMany(feature => feature.Migrations), .. _ownMigrations], context.Waits,
+            [.. _features.Select(feature => feature.Schema(context)).OfType<IPreparationStep>()], context.Stopping).ConfigureAwait(false);
+
+        await EachAsync(feature => feature.BeforeJoiningAsync(context)).ConfigureAwait(false);
+        _node.WaitsFor = null;
+        if (await JoinAsync(context).ConfigureAwait(false) is not { } life) return;
+
+        await EachAsync(feature => feature.JoinedAsync(context, life)).ConfigureAwait(false);
+        await Task.WhenAll(context.WarmUps).ConfigureAwait(false);
+        await EachAsync(feature => feature.StartRegionsAsync(context)).ConfigureAwait(false);
+        await EachAsync(feature => feature.RegionsStartedAsync(context, life)).ConfigureAwait(false);
+        if (!await ProbeAsync(context, life).ConfigureAwait(false)) return;
+
+        _node.WaitsFor = null;
+        _node.IsReady = true;
+        // An application whose start fails, as at a port that is in use, must not have taken controllers and jobs.
+        (_host?.ApplicationStarted ?? new CancellationToken(canceled: true)).Register(() => Serve(context, life));
+    }
+
+    /// <returns>Null if the incarnation ended before it was a member.</returns>
+    private async Task<NodeLife?> JoinAsync(NodeContext context)
+    {
+        var life = await _membership.CreateAsync(context).ConfigureAwait(false);
+        foreach (var feature in _features) feature.Joining(context, life);
+        _node.Life = life;
+        life.Start();
+        _ = EndWithTheIncarnationAsync(context.System, life);
+
+        await Task.WhenAny(life.Joined, life.Ended).WaitAsync(context.Stopping).ConfigureAwait(false);
+        if (life.Joined.IsCompleted) return life;
+        EndWith(life.Ended.Result);
+        return null;
+    }
+
+    /// <summary>Clients are let in once every region has answered: the first call is the slowest, and a region may have no coordinator.</summary>
+    /// <returns>False if only a restart of this node can help.</returns>
+    private async Task<bool> ProbeAsync(NodeContext context, NodeLife life)
+    {
+        var since = Stopwatch.GetTimestamp();
+        foreach (var feature in _features)
+        {
+            while (!life.Ended.IsCompleted && !_node.IsStopping && !IsToldToStop && await feature.ProbeAsync().ConfigureAwait(false) is { } failure)
+            {
+                if (failure.IsOfTheDatabase || life.StoreFault is not null) since = Stopwatch.GetTimestamp();
+                if (!_node.OwnsCluster) context.Waits(failure.Reason); // The application's node is not ours to restart.
+                _node.WaitsFor = failure.Reason;
+                if (_node.OwnsCluster && Stopwatch.GetElapsedTime(since) > ProbePassesWithin)
+                {
+                    var end = new NodeEnd(ExitCodes.Invariant, $"{failure.Reason}, for {ProbePassesWithin.TotalSeconds} s", BeginsAnew: true);
+                    context.Log.Ends(end.Reason);
+                    EndWith(end);
+                    return false;
+                }
+                await Task.Delay(ProbeEvery).ConfigureAwait(false);
+            }
+        }
+        return true;
+    }
+
+    private void Serve(NodeContext context, NodeLife life)
+    {
+        if (_node.IsStopping) return;
+        foreach (var feature in _features) feature.Serve(context, life);
+    }
+
+    private void Restart(string why)
+    {
+        _context!.Log.Ends(why);
+        EndWith(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true));
+        _ = Task.Run(() => _host?.StopApplication()); // The stop waits for the caller.
+    }
+
+    private void StopWithTheActorSystem(ActorSystem system)
+    {
+        var shutdown = CoordinatedShutdown.Get(system);
+        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "actorcluster-stop-serving", async () =>
+        {
+            // Another member may tell this node that it is down before it has read its row.
+            if (_node.End is null && shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason)
+                EndWith(new NodeEnd(ExitCodes.Down, "other members declared it out while it lived", BeginsAnew: true));
+            await StopServingAsync().ConfigureAwait(false);
+            return Akka.Done.Instance;
+        });
+
+        // The last phase: until here the others see that this process runs.
+        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate, "actorcluster-stop", async () =>
+        {
+            foreach (var feature in _features.Reverse()) await feature.LeftAsync().ConfigureAwait(false);
+            if (_node.Life is { } life) await life.DisposeAsync().ConfigureAwait(false);
+            await _stopped.Value.ConfigureAwait(false);
+            return Akka.Done.Instance;
+        });
+    }
+
+    private async Task StopFeaturesAsync()
+    {
+        if (_context is not null) await Task.WhenAll(_context.WhileServing.StopAsync(), _context.WhileAlive.StopAsync()).ConfigureAwait(false);
+        foreach (var feature in _features.Reverse()) await feature.StoppedAsync().ConfigureAwait(false);
+    }
+
+    private void EndWith(NodeEnd end)
+    {
+        if (IsToldToStop) return; // However it ends, nobody wants another incarnation.
+        _node.End = end;
+        if (!_node.OwnsCluster && end.ExitCode == ExitCodes.Down) return; // The exit code of a downed member is the application's.
+        _host?.ApplicationStopping.Register(() => Environment.ExitCode = end.ExitCode); // Akka.Hosting has set its own by then.
+    }
+
+    /// <summary>A downed node stops at once, never gracefully: its rooms run elsewhere already.</summary>
+    private async Task EndWithTheIncarnationAsync(ActorSystem system, NodeLife life)
+    {
+        var end = await life.Ended.ConfigureAwait(false);
+        if (end.ExitCode == ExitCodes.Left || !life.Joined.IsCompleted) return; // A failed start is stopped by its starter.
+        EndWith(end);
+        if (!_node.OwnsCluster)
+        {
+            // Akka.Cluster or the downing provider stops a downed member, as the application has configured it.
+            if (end.ExitCode == ExitCodes.Down) await StopServingAsync().ConfigureAwait(false);
+            else _host?.StopApplication();
+            return;
+        }
+        var cluster = Cluster.Get(system);
+        cluster.Down(cluster.SelfAddress);
+        await Task.WhenAny(system.WhenTerminated, Task.Delay(TimeSpan.FromSeconds(2))).ConfigureAwait(false);
+        await CoordinatedShutdown.Get(system).Run(CoordinatedShutdown.ClusterDowningReason.Instance).ConfigureAwait(false);
+    }
+
+    private async Task EachAsync(Func<NodeFeature, Task> stage)
+    {
+        foreach (var feature in _features) await stage(feature).ConfigureAwait(false);
+    }
+}

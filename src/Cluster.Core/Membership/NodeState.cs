@@ -1,0 +1,121 @@
+using System.Collections.Immutable;
+using ActorCluster.Common;
+using ActorCluster.Events;
+using ActorCluster.Settings;
+using ActorCluster.Storage;
+using Akka.Actor;
+using Akka.Cluster;
+
+namespace ActorCluster.Membership;
+
+/// <summary>What the services of one node incarnation share: its database, its membership and how far its start has come. Thread-safe.</summary>
+internal sealed class NodeState : INodeView
+{
+    /// <summary>In the application's own cluster, this capability tells a node with our features from a member that only uses our downing.</summary>
+    public const string Participant = "actorcluster:node";
+
+    private volatile NodeLife? _life;
+    private volatile NodeEnd? _end;
+    private volatile string? _waitsFor;
+    private volatile bool _isReady;
+    private volatile bool _isStopping;
+
+    /// <param name="options">Without faults.</param>
+    /// <param name="ownsCluster">The value of <see cref="OwnsCluster"/>.</param>
+    public NodeState(RuntimeOptions options, bool ownsCluster)
+    {
+        Options = options;
+        OwnsCluster = ownsCluster;
+        Store = StoreLocation.Of(options.Store) with { Reach = options.Store.Reach };
+        Times = NodeTimes.Of(options.Downing, Store.IsPostgres) with { StoreMissedMax = options.Node.FrozenMax };
+        AdminLine = new StoreLine(Store);
+        Events = new EventWriter(Store, AdminLine);
+        if (!ownsCluster) Capabilities.Add(Participant);
+    }
+
+    public RuntimeOptions Options { get; }
+
+    public string Name => Options.Node.Name;
+
+    /// <summary>True with <c>WithClusterNode</c>. False where the application runs the cluster: this node then downs nobody.</summary>
+    public bool OwnsCluster { get; }
+
+    public StoreAddress Store { get; }
+
+    /// <summary>A connection for what operators ask and are told, so that no other work waits behind it.</summary>
+    public StoreLine AdminLine { get; }
+
+    public EventWriter Events { get; }
+
+    public Meters Meters { get; } = new();
+
+    /// <summary>Can be changed until the actor system starts.</summary>
+    public NodeTimes Times { get; set; }
+
+    /// <summary>Words that this node announces in the membership table. Can be added to until the actor system starts.</summary>
+    public List<string> Capabilities { get; } = [];
+
+    /// <summary>Null before the actor system runs.</summary>
+    public ActorSystem? System { get; set; }
+
+    /// <summary>Null before the database is prepared.</summary>
+    public StoreOrigin? Origin { get; set; }
+
+    /// <summary>Null before the node looks for the others.</summary>
+    public NodeLife? Life { get => _life; set => _life = value; }
+
+    /// <summary>How this incarnation ended by itself; null while it has not.</summary>
+    public NodeEnd? End { get => _end; set => _end = value; }
+
+    /// <summary>What the start waits for; null for nothing.</summary>
+    public string? WaitsFor { get => _waitsFor ?? _life?.WaitsFor; set => _waitsFor = value; }
+
+    /// <summary>The readiness probe has passed.</summary>
+    public bool IsReady { get => _isReady; set => _isReady = value; }
+
+    /// <summary>The node was told to stop, or its incarnation has ended.</summary>
+    public bool IsStopping { get => _isStopping; set => _isStopping = value; }
+
+    public Roster Roster => _life?.Roster ?? Roster.Empty;
+
+    public HostState State =>
+        _end is not null || _isStopping || !_isReady || _life is not { } life ? HostState.NotServing
+        : life.StoreFault is null ? HostState.Serving
+        : HostState.StoreAway;
+
+    public ImmutableArray<ChatNode> Nodes
+    {
+        get
+        {
+            if (System is null || _life is null) return [];
+            var rows = Participants.ToList();
+            return
+            [
+                .. from member in Cluster.Get(System).State.Members.Where(m => m.Status == MemberStatus.Up).Order(Member.AgeOrdering)
+                   let row = rows.Find(life => life.Is(member.UniqueAddress))
+                   where row is not null
+                   select new ChatNode(row.Name, row.Mode == NodeMode.BackEnd ? "" : row.Url, row.Description),
+            ];
+        }
+    }
+
+    private IEnumerable<Life> Participants => Roster.Lives.Where(IsParticipant);
+
+    /// <summary>Whether a row is that of a node which runs our features, and can read our messages.</summary>
+    public bool IsParticipant(Life life) => OwnsCluster || life.Has(Participant);
+
+    /// <inheritdoc cref="IsParticipant(Membership.Life)" />
+    public bool IsParticipant(Member member) => OwnsCluster || Participants.Any(life => life.Is(member.UniqueAddress));
+
+    public string? MemberWithout(string capability) =>
+        Participants.FirstOrDefault(life => life.State != LifeState.Out && !life.Has(capability))?.Name;
+
+    /// <summary>The address of an incarnation's actor system; null if it is no member any more, or not known yet.</summary>
+    public string? AddressOf(long life) => Roster.Find(life) is { State: LifeState.In } known ? known.Address : null;
+
+    /// <summary>Whether this node's own failure detector hears a member.</summary>
+    public bool Hears(Life life) => life.State == LifeState.In && _life is { } own && own.IsHeard(life);
+
+    /// <summary>The row with which this node registers.</summary>
+    public Life NewRow(Cluster cluster) => Membership.Life.Of(cluster, Name).With(Options, Capabilities);
+}

@@ -1,0 +1,27 @@
+using ActorCluster.Controllers;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+
+namespace ActorCluster.Notifications;
+
+/// <summary>Mails and webhooks, if any are configured.</summary>
+internal sealed class NotificationsFeature(NodeState node, ControllerRegistry controllers, NotifyOptions options) : NodeFeature
+{
+    private readonly Notifier? _notifier = options.IsOn ? new Notifier(options, node.AdminLine, TimeProvider.System) : null;
+
+    public override IEnumerable<string?> Warnings => _notifier?.Warnings ?? [];
+
+    public override void Configure(NodeContext context)
+    {
+        if (_notifier is not null) controllers.Add(Notifier.Name, null, _ => _notifier, alwaysFailsOver: true);
+    }
+
+    public override void Serve(NodeContext context, NodeLife life)
+    {
+        if (_notifier is not null) context.WhileServing.Start(stop => _notifier.WatchStoreAsync(life, IsFirst, node.Events, stop), context.Log);
+
+        // No controller runs without the database, so the oldest reachable host reports that outage.
+        bool IsFirst() =>
+            life.Roster.In.FirstOrDefault(l => controllers.RowOf(Notifier.Name)?.Hosts.Contains(l.Id) == true && life.IsHeard(l))?.Id == life.Self.Id;
+    }
+}

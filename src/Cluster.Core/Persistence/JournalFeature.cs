@@ -1,0 +1,28 @@
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>Our journal and snapshot store, and the probe that tells whether writes succeed.</summary>
+internal sealed class JournalFeature(NodeState node) : NodeFeature
+{
+    public static readonly IReadOnlyList<Migration> Tables = [new("journal", 1, JournalSchema.Statements), new("journal", 2, TagRepair.Statements)];
+
+    public JournalStore Store { get; } = new(node.Store);
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
+
+    public override IEnumerable<string?> Warnings
+    {
+        get
+        {
+            const string Key = $"{JournalSetup.Journal}.replay-filter.mode";
+            if (node.System?.Settings.Config.GetString(Key, "off") is not (null or "off") and var mode)
+                yield return $"{Key} is '{mode}', which drops acknowledged events of a room that returns to a node. Give off.";
+        }
+    }
+
+    public override void Serve(NodeContext context, NodeLife life) =>
+        context.WhileServing.Start(new WriteWatch(Store.EndingWith(context.System), node.Name, context.Log).RunAsync, context.Log);
+}

@@ -1,0 +1,26 @@
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Rooms;
+using ActorCluster.Sharding;
+using ActorCluster.Storage;
+using Akka.Actor;
+
+namespace ActorCluster.Presence;
+
+/// <summary>Who is online.</summary>
+internal sealed class PresenceFeature(NodeState node, IPresenceHost host) : RegionFeature(node, PresenceRegion.TypeName)
+{
+    public static readonly IReadOnlyList<Migration> Tables = [new("presence", 1, PresenceStore.Statements)];
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
+
+    public override IReadOnlyList<WireType> WireTypes => PresenceWire.Types;
+
+    public override async Task<ProbeFailure?> ProbeAsync() => Plan is null || WithoutHosts is not null
+        ? null
+        : await HostException.ProbeAsync(host.PresenceOfAsync([Node.Name])).ConfigureAwait(false);
+
+    protected override Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan) =>
+        PresenceRegion.StartAsync(context.System, plan, new PresenceStore(Node.Store), ShardRegions.NewPlacement(Node), Node.IsParticipant);
+}

@@ -1,0 +1,55 @@
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>The tables that all kinds of rooms share, and their retention.</summary>
+internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalStore writer, IReadOnlyList<RoomKindFeature> kinds) : NodeFeature
+{
+    public static readonly IReadOnlyList<Migration> Tables = [new("rooms", 1, RoomSchema.Statements), new("files", 1, FileStore.Statements)];
+
+    public RoomJournal Journal => rooms.Journal;
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
+
+    public override void Serve(NodeContext context, NodeLife life)
+    {
+        if (rooms.Settings.JournalAge > TimeSpan.Zero && kinds.Any(kind => kind.Plan is not null))
+            context.WhileServing.Start(stop => ExpireAsync(context, stop), context.Log);
+    }
+
+    public override Task StoppedAsync()
+    {
+        Journal.Dispose();
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Applies <c>Retention:JournalAge</c> to the kinds that this node hosts. Together the members make about one pass an hour.</summary>
+    private async Task ExpireAsync(NodeContext context, CancellationToken stop)
+    {
+        var soon = node.Times.ExpiresAfter;
+        var expiry = new RoomExpiry(writer.EndingWith(context.System), rooms.Settings.JournalAge, soon, TimeProvider.System);
+        for (var pause = soon; ;)
+        {
+            await Task.Delay(pause, stop).ConfigureAwait(false);
+            pause = soon;
+            if (Journal.IsAway()) continue;
+            try
+            {
+                var pass = await expiry.PassAsync(RulesOf, stop).ConfigureAwait(false);
+                if (pass.Rooms > 0) context.Log.Expired(pass.Events, pass.Rooms);
+                while (pass.Rooms > 0 && await Journal.Files.TidyAsync().ConfigureAwait(false) == FileStore.OverdueMax) stop.ThrowIfCancellationRequested();
+                if (!pass.IsUnfinished) pause = TimeSpan.FromHours(Math.Max(1, node.Roster.In.Count()));
+            }
+            catch (Exception cause) when (cause is HostException || StoreErrors.IsOfTheStore(cause))
+            {
+                // The node reports that the database fails; the next pass goes on where this one stopped.
+            }
+        }
+    }
+
+    private IRoomRules? RulesOf(string key) =>
+        kinds.Where(kind => kind.Plan is not null).Select(kind => kind.NewRules(key)).FirstOrDefault(rules => rules is not null);
+}

@@ -1,0 +1,27 @@
+using ActorCluster.Admin;
+using ActorCluster.Backups;
+using ActorCluster.Conferences;
+using ActorCluster.Diagnostics;
+using ActorCluster.Jobs;
+using ActorCluster.Legacy;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>The tables of all features, for tools that fill a database without running a node.</summary>
+internal static class ClusterSchema
+{
+    public static IReadOnlyList<Migration> All { get; } =
+    [
+        .. DatabaseCheck.Schema, .. JournalFeature.Tables, .. RoomsFeature.Tables, .. PresenceFeature.Tables, .. ConferencesFeature.Tables,
+        .. JobsFeature.Tables, .. BackupsFeature.Tables, .. LegacyFeature.Tables, .. DiagnosticsFeature.Tables, .. AdminFeature.Tables,
+    ];
+
+    /// <summary>Prepares a database as a node's start does.</summary>
+    public static Task PrepareAsync(StoreAddress store, TakeOver former, Action<string> waits, CancellationToken cancel = default) =>
+        StorePreparation.RunAsync(store, All, waits, [new DatabaseCheck(store, known: null), former], cancel);
+}

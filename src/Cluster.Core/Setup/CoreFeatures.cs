@@ -1,0 +1,89 @@
+using ActorCluster.Admin;
+using ActorCluster.Backups;
+using ActorCluster.Chat;
+using ActorCluster.Commands;
+using ActorCluster.Common;
+using ActorCluster.Conferences;
+using ActorCluster.Diagnostics;
+using ActorCluster.Hooks;
+using ActorCluster.Jobs;
+using ActorCluster.Legacy;
+using ActorCluster.Lifecycle;
+using ActorCluster.Notifications;
+using ActorCluster.Persistence;
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
+using ActorCluster.Sharding;
+using Akka.Hosting;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>Adds the features of this package to a node. Their order here is the order within each stage.</summary>
+internal static class CoreFeatures
+{
+    /// <summary>The node of an actor system, with these features.</summary>
+    /// <inheritdoc cref="ClusterNode.Of" path="/exception" />
+    public static ClusterNode Of(AkkaConfigurationBuilder akka)
+    {
+        ArgumentNullException.ThrowIfNull(akka);
+        var node = ClusterNode.Of(akka);
+        if (node.Find<OptionsFeature>() is null) Add(akka, node, BindInExistingCluster(node));
+        return node;
+    }
+
+    public static void Add(AkkaConfigurationBuilder akka, ClusterNode node, OptionsFeature settings)
+    {
+        var state = node.State;
+        var options = node.Add(settings).Options;
+        var journal = node.Add(new JournalFeature(state));
+
+        // Before the rooms: its checkers hold back the start, and its stop hook runs after theirs.
+        var jobs = new JobsFeature(state, node.Controllers, options.Schedules);
+        node.Add(new HooksFeature(state, node.Controllers, options.Hooks, options.Checkers, jobs));
+        node.Add(jobs);
+
+        var roomJournal = new RoomJournal(state.Store, options.Retention.JournalAge);
+        var limits = RoomSettingsOf(options);
+        var host = new ChatHost(state, limits, roomJournal) { Meters = state.Meters };
+        var rooms = new RoomServices(limits, roomJournal, host, host.Notice);
+        var chat = new ChatFeature(state, rooms);
+        var presence = new PresenceFeature(state, host);
+        var conferences = new ConferencesFeature(state, rooms, host.Tell);
+        RegionFeature[] regions = [chat, presence, conferences];
+        node.Add(new RoomsFeature(state, rooms, journal.Store, [chat, conferences]));
+        foreach (var region in regions) node.Add(region);
+        node.Add(new ChatHostFeature(state, host, chat, presence, conferences));
+
+        node.Add(new NotificationsFeature(state, node.Controllers, options.Notify));
+        node.Add(new BackupsFeature(state, node.Controllers, options.Backup));
+        node.Add(new LegacyFeature(state, host));
+        var diagnostics = node.Add(new DiagnosticsFeature(state, regions));
+        node.Add(new AdminFeature(state, options.Secrets));
+
+        roomJournal.IsAway = () => state.Life?.StoreFault is not null || diagnostics.IsUnfenced;
+        state.Capabilities.AddRange(RoomCodecs.All.Capabilities);
+        akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
+            .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(system, regions.SelectMany(region => region.WireTypes)));
+    }
+
+    private static RoomSettings RoomSettingsOf(ClusterOptions options) => new()
+    {
+        AskTimeout = options.Limits.AskTimeout,
+        PassivateAfter = options.Limits.PassivateAfter,
+        JournalAge = options.Retention.JournalAge,
+        JournalRows = options.Retention.JournalRows,
+    };
+
+    /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
+    private static OptionsFeature BindInExistingCluster(ClusterNode node)
+    {
+        var options = new ClusterOptions();
+        var (unread, ignored, doubts) = ClusterOptionsBinder.Bind(options, node.Settings);
+        options.Node = node.State.Options.Node;
+        options.Store = node.State.Options.Store;
+        if (unread.AddRange(ClusterOptionsValidator.FaultsInExistingCluster(options)) is { IsEmpty: false } faults)
+            throw new ClusterStartException(string.Join('\n', faults));
+        node.Doubts.AddRange([.. doubts.Except(node.Doubts)]);
+        return new OptionsFeature(options, node.Settings.Path, node.Doubts) { Ignored = ignored };
+    }
+}

@@ -1,0 +1,36 @@
+using ActorCluster.Storage;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>Where the cluster's data is; one of the two.</summary>
+public sealed class StoreOptions
+{
+    /// <summary>SQLite file, for nodes on one machine.</summary>
+    public string Sqlite { get; set; } = "";
+
+    /// <summary>Connection string of a PostgreSQL database, for nodes on several machines: <c>Host=db1;Username=chat;Password=...;Database=chat</c>, or libpq's
+    /// <c>postgres://chat:...@db1/chat</c>. Its <c>Search Path</c> names the schema, <c>actorcluster</c> by default.</summary>
+    public string Postgres { get; set; } = "";
+
+    /// <inheritdoc cref="StoreAddress.Reach" />
+    internal Func<Task> Reach { get; set; } = static () => Task.CompletedTask;
+
+    internal bool IsEmpty => Sqlite.Length == 0 && Postgres.Length == 0;
+
+    internal IEnumerable<string> Faults()
+    {
+        if (Sqlite.Length > 0 && Postgres.Length > 0)
+        {
+            yield return $"Cluster:Store has both Sqlite ({Sqlite}) and Postgres; a cluster has one database. Remove one.";
+        }
+        else if (IsEmpty)
+        {
+            yield return "Cluster:Store is empty; set Cluster:Store:Sqlite to the path of the SQLite file that all nodes of one machine share, " +
+                "or Cluster:Store:Postgres to the connection string of a database that all machines reach.";
+        }
+        else if (StoreLocation.Fault(this) is { } fault)
+        {
+            yield return fault;
+        }
+    }
+}
