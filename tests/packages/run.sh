@@ -9,7 +9,7 @@ trap '[ -z "$server" ] || kill "$server" 2>/dev/null; rm -rf "$work"' EXIT
 passed=0 failed=0
 unset CI # The reader's project has no lock file.
 
-for project in Core Gateway Client Testing Cli; do
+for project in Runtime Core Gateway Client Testing Cli; do
   dotnet pack "$root/src/Cluster.$project" -c Release --no-build -o "$work/feed" -v quiet --nologo >"$work/pack" 2>&1 || { cat "$work/pack" >&2; echo "packages: Cluster.$project does not pack." >&2; exit 1; }
 done
 version=$(basename "$work"/feed/ActorCluster.Gateway.*.nupkg .nupkg | sed 's/ActorCluster.Gateway.//')
@@ -44,7 +44,7 @@ XML
 try FromPackages "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />"
 try FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />"
 # Akka's durable distributed data fails with any LightningDB but the one that it was built against.
-if specs=$(cat "$work"/cache/actorcluster.{core,gateway}/*/*.nuspec) && [[ $specs != *'id="LightningDB"'* ]]; then
+if specs=$(cat "$work"/cache/actorcluster.{runtime,core,gateway}/*/*.nuspec) && [[ $specs != *'id="LightningDB"'* ]]; then
   passed=$((passed + 1))
 else
   echo "packages: ours demand a version of LightningDB." >&2
