@@ -8,31 +8,27 @@ namespace ActorCluster.Commands;
 /// <summary><see cref="IConferences"/> over this node's host.</summary>
 internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposable
 {
-    private readonly RoomCalls _calls = new(host);
+    private readonly TrustedCalls _calls = new(host);
+    private readonly RoomCalls _reads = new(host);
 
-    public Task<RoomReply> ScheduleAsync(string conference, string host, ConferencePlan? plan = null, CancellationToken cancel = default)
-    {
-        plan ??= new ConferencePlan();
-        return plan.Fault() is { } fault ? throw new ArgumentException(fault, nameof(plan)) : CallAsync(conference, new ConferenceCommand.Schedule(ChatNames.User(host), plan), null, cancel);
-    }
+    public Task<RoomReply> ScheduleAsync(string conference, string host, ConferencePlan? plan = null, CancellationToken cancel = default) =>
+        CallAsync(conference, new ConferenceCommand.Schedule(ChatNames.User(host), plan ?? new ConferencePlan()), null, cancel);
 
     public Task<RoomReply> JoinAsync(string conference, string user, CancellationToken cancel = default) => CallAsync(conference, new JoinCommand(ChatNames.User(user)), null, cancel);
 
     public Task<RoomReply> LeaveAsync(string conference, string user, CancellationToken cancel = default) => CallAsync(conference, new LeaveCommand(ChatNames.User(user)), null, cancel);
 
     public Task<RoomReply> SayAsync(string conference, string user, string text, Guid? once = null, CancellationToken cancel = default) =>
-        CallAsync(conference, new SayCommand(ChatNames.User(user), ChatNames.Text(text)), once, cancel);
+        CallAsync(conference, new SayCommand(ChatNames.User(user), text), once, cancel);
 
-    public Task<RoomReply> DoAsync(string conference, string user, ConferenceAct act, string? whom = null, MediaKinds sends = MediaKinds.None, CancellationToken cancel = default)
-    {
-        if (!Enum.IsDefined(act)) throw new ArgumentOutOfRangeException(nameof(act), act, "There is no such act.");
-        return CallAsync(conference, new ConferenceCommand.Do(ChatNames.User(user), act, whom is null ? "" : ChatNames.User(whom), sends), null, cancel);
-    }
+    public Task<RoomReply> DoAsync(
+        string conference, string user, ConferenceAct act, string? whom = null, MediaKinds sends = MediaKinds.None, CancellationToken cancel = default) =>
+        CallAsync(conference, new ConferenceCommand.Do(ChatNames.User(user), act, whom is null ? "" : ChatNames.User(whom), sends), null, cancel);
 
     public async Task<ConferenceView?> ViewAsync(string conference, CancellationToken cancel = default)
     {
-        var standing = await _calls.StandingAsync(KeyOf(conference), "", withState: true, cancel).ConfigureAwait(false);
-        return standing.Conference is { } state ? ConferenceView.Of(state, standing.Head) : null;
+        var (known, rejection) = await _calls.TrySendAsync("", new ConferenceStateRequest(KeyOf(conference)), cancel).ConfigureAwait(false);
+        return rejection is null ? ConferenceView.Of(known.State, known.Head) : null;
     }
 
     public IAsyncEnumerable<ConferenceEntry> ListenAsync(string conference, long? after = null, CancellationToken cancel = default)
@@ -41,15 +37,15 @@ internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposab
         return FollowAsync(KeyOf(conference), after, cancel);
     }
 
-    public void Dispose() => _calls.Dispose();
+    public void Dispose() => _reads.Dispose();
 
     private static string KeyOf(string conference) => ConferenceKey.Of(ChatNames.Conference(conference));
 
-    private Task<RoomReply> CallAsync(string conference, RoomCommand command, Guid? once, CancellationToken cancel) => _calls.CallAsync(KeyOf(conference), command, once, cancel);
+    private Task<RoomReply> CallAsync(string conference, RoomCommand command, Guid? once, CancellationToken cancel) => _calls.CommandAsync(KeyOf(conference), command, once, cancel);
 
     private async IAsyncEnumerable<ConferenceEntry> FollowAsync(string room, long? after, [EnumeratorCancellation] CancellationToken cancel)
     {
-        await foreach (var item in _calls.FollowAsync(room, after, cancel).ConfigureAwait(false)) yield return Entry(item);
+        await foreach (var item in _reads.FollowAsync(room, after, cancel).ConfigureAwait(false)) yield return Entry(item);
     }
 
     private static ConferenceEntry Entry(RoomItem item)

@@ -6,7 +6,7 @@ namespace ActorCluster.Commands;
 /// <summary><see cref="IPresence"/> over this node's host.</summary>
 internal sealed class PresenceClient(IChatHost host) : IPresence
 {
-    public const int TextCharactersMax = 100;
+    private readonly TrustedCalls _calls = new(host);
 
     public async Task<IReadOnlyList<string>> OnlineAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default) =>
         [.. (await OfAsync(users, cancel).ConfigureAwait(false)).Where(p => p.IsOnline).Select(p => p.User)];
@@ -17,15 +17,11 @@ internal sealed class PresenceClient(IChatHost host) : IPresence
     {
         ArgumentNullException.ThrowIfNull(users);
         foreach (var user in users) ChatNames.User(user);
-        return RoomCalls.Told(host.PresenceOfAsync(users), isQuestion: true, cancel);
+        return _calls.SendAsync("", new PresenceQuery(users), cancel);
     }
 
-    public Task SetAsync(string user, Availability show, string text = "", CancellationToken cancel = default)
-    {
-        if (!Enum.IsDefined(show)) throw new ArgumentOutOfRangeException(nameof(show), show, "There is no such availability.");
-        if (ChatNames.Line(text).Length > TextCharactersMax) throw new ArgumentException($"The text has {text.Length} characters; give {TextCharactersMax} at most.", nameof(text));
-        return RoomCalls.Told(host.SetPresenceAsync(ChatNames.User(user), show, text), isQuestion: false, cancel);
-    }
+    public Task SetAsync(string user, Availability show, string text = "", CancellationToken cancel = default) =>
+        _calls.SendAsync(ChatNames.User(user), new StatusRequest(show, text), cancel, isQuestion: false);
 
     public IDisposable Hold(string user)
     {

@@ -5,36 +5,12 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>How programs call rooms and follow them, over this node's host.</summary>
+/// <summary>Reads and follows rooms for code in this process.</summary>
 internal sealed class RoomCalls(IRoomHost host) : IDisposable
 {
     private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMilliseconds(250);
 
     private readonly Lazy<RoomRelayDriver> _relays = new(() => new RoomRelayDriver(host, static _ => { }));
-
-    // Rooms remember the last commands of each client: one that has a single command under way is never forgotten too early.
-    private readonly ConcurrentBag<CommandId> _idle = [];
-
-    /// <param name="room">Which.</param>
-    /// <param name="command">What is asked.</param>
-    /// <param name="once">A key by which a repeat is known, also of another process; null for none.</param>
-    /// <param name="cancel">Ends the waiting.</param>
-    /// <exception cref="ChatRoomException">There was no answer.</exception>
-    public async Task<RoomReply> CallAsync(string room, RoomCommand command, Guid? once, CancellationToken cancel)
-    {
-        cancel.ThrowIfCancellationRequested();
-        if (once is { } key)
-        {
-            var answer = host.ExecuteAsync(room, command, new CommandId(new ClientId(IdOf(key)), 1), IRoomHost.Unordered);
-            return ForPrograms(await Told(answer, isQuestion: false, cancel).ConfigureAwait(false));
-        }
-
-        if (!_idle.TryTake(out var last)) last = new CommandId(new ClientId(IdOf(new Guid(RandomNumberGenerator.GetBytes(16)))), 0);
-        var id = last with { Sequence = last.Sequence + 1 };
-        var reply = await Told(host.ExecuteAsync(room, command, id, IRoomHost.Unordered), isQuestion: false, cancel).ConfigureAwait(false);
-        _idle.Add(id); // Not after a failure: its command may still be on its way.
-        return ForPrograms(reply);
-    }
 
     /// <inheritdoc cref="IRoomHost.StandingAsync" path="/summary" />
     /// <exception cref="ChatRoomException">There was no answer.</exception>
@@ -106,8 +82,4 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
             }
         }
     }
-
-    private static RoomReply ForPrograms(RoomReply reply) => reply.ReadsFrom == 0 ? reply : reply with { ReadsFrom = 0 };
-
-    private static UInt128 IdOf(Guid key) => System.Buffers.Binary.BinaryPrimitives.ReadUInt128BigEndian(key.ToByteArray(bigEndian: true));
 }

@@ -12,7 +12,10 @@ internal static class GatewayLimits
     public const int RoomNameCharacters = ChatNames.CharactersMax;
     public const int RoomsPerSession = 1000;
     public const int ListMax = 500;
-    public const int FoundMax = 100;
+
+    /// <summary>A frame of items ends with the first item that takes it beyond this.</summary>
+    public const int FrameBytesSoft = 256 * 1024;
+
     public const int WatchedMax = 1000;
     public const int UnsentBytes = 1024 * 1024;
     public const int DigestAbove = 50;

@@ -58,7 +58,7 @@ internal sealed record RoomFields
     public Availability? Show { get; private init; }
 
     /// <summary>Said of an act that there is not.</summary>
-    public static string Acts => $"act is one of {s_acts}.";
+    public static string Acts => $"one of {s_acts}";
 
     /// <summary>Reads them; null with the reason where one cannot be.</summary>
     public static RoomFields? Parse(JsonElement root, out string why)

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
@@ -8,10 +9,9 @@ namespace ActorCluster.Gateway;
 internal static class RoomFrames
 {
     /// <summary>The fields of an item beside who did it and when.</summary>
-    public static void WriteItem(Utf8JsonWriter w, RoomEvent happened, int? membersAfter)
+    public static void WriteItem(Utf8JsonWriter w, RoomItem item)
     {
-        if (happened is ChangedEvent changed) w.WriteNumber("of", changed.Of);
-        switch (happened)
+        switch (item.Event)
         {
             case CreatedEvent { Topic.Length: > 0 } created:
                 w.WriteString("text", created.Topic);
@@ -19,18 +19,18 @@ internal static class RoomFrames
             case SaidEvent said:
                 WriteMessage(w, said);
                 break;
-            case EditedEvent { Text: { } text }:
-                w.WriteString("text", text);
-                break;
-            case ReactedEvent reacted:
-                w.WriteString("text", reacted.Emoji);
-                if (reacted.IsOff) w.WriteBoolean("off", true);
+            case EditedEvent edited:
+                w.WriteNumber("of", edited.Of);
+                if (edited.Text is { } text) w.WriteString("text", text);
                 break;
             case ManagedEvent managed:
                 w.WriteString("act", ConferenceFields.NameOf(managed.Act.ToString()));
                 if (managed.Whom.Length > 0) w.WriteString("whom", managed.Whom);
                 if (managed.Act is RoomAct.Title or RoomAct.Topic) w.WriteString("text", managed.Text);
-                if (managed.Act is RoomAct.Remove or RoomAct.Ban && membersAfter is { } members) w.WriteNumber("members", members); // Who was invited only is none fewer.
+                if (managed.Act is RoomAct.Remove or RoomAct.Ban && item.MembersAfter is { } members) w.WriteNumber("members", members); // Who was invited only is none fewer.
+                break;
+            default:
+                WriteEntry(w, RoomEntry.From(item));
                 break;
         }
     }
@@ -38,8 +38,45 @@ internal static class RoomFrames
     /// <summary>What somebody calls a room: a conversation by the other one's name.</summary>
     public static string AddressFor(string user, string room) => RoomKey.KindOf(room) == RoomKind.Direct ? RoomKey.DirectOf(RoomKey.PeopleOf(room).FirstOrDefault(p => p != user) ?? user) : room;
 
-    /// <summary>Messages with their rooms, as many as a frame should have.</summary>
-    public static void WriteFound(Utf8JsonWriter w, IReadOnlyList<(string Room, RoomItem Item)> found)
+    /// <summary>As many messages as a frame should hold, at least one, and for one room where the next page begins.</summary>
+    public static void WritePage(Utf8JsonWriter w, MessagePage page, QueryContext asked)
+    {
+        var bytes = 0;
+        var shown = page.Found.TakeWhile((found, i) => (bytes += ServerFrames.Item(found.Item).Length) <= GatewayLimits.FrameBytesSoft || i == 0).ToList();
+        WriteFound(w, shown.Select(found => (asked.Frame.Room ?? AddressFor(asked.Caller.User, found.Room), found.Item)));
+        var before = shown.Count < page.Found.Count ? shown[^1].Item.Seq : page.Before;
+        if (asked.Frame.Room is not null && before > 0) w.WriteNumber("before", before);
+    }
+
+    public static void WriteMembers(Utf8JsonWriter w, IReadOnlyList<RoomMember> members)
+    {
+        w.WriteStartArray("members");
+        foreach (var member in members)
+        {
+            w.WriteStartObject();
+            w.WriteString("user", member.User);
+            w.WriteString("role", ConferenceFields.NameOf(member.Role.ToString()));
+            w.WriteEndObject();
+        }
+        w.WriteEndArray();
+    }
+
+    public static void WriteOwn(Utf8JsonWriter w, IReadOnlyList<OwnRoom> rooms, string user)
+    {
+        w.WriteStartArray("rooms");
+        foreach (var room in rooms) WriteOwn(w, room, user);
+        w.WriteEndArray();
+    }
+
+    /// <summary>An event without a format of its own has the fields of its entry.</summary>
+    private static void WriteEntry(Utf8JsonWriter w, RoomEntry entry)
+    {
+        if (entry.Of > 0) w.WriteNumber("of", entry.Of);
+        if (entry.Text.Length > 0) w.WriteString("text", entry.Text);
+        if (entry.IsOff) w.WriteBoolean("off", true);
+    }
+
+    private static void WriteFound(Utf8JsonWriter w, IEnumerable<(string Room, RoomItem Item)> found)
     {
         w.WriteStartArray("found");
         foreach (var (room, item) in found)
@@ -54,7 +91,7 @@ internal static class RoomFrames
     }
 
     /// <summary>An entry of somebody's own rooms.</summary>
-    public static void WriteOwn(Utf8JsonWriter w, OwnRoom room, string user)
+    private static void WriteOwn(Utf8JsonWriter w, OwnRoom room, string user)
     {
         w.WriteStartObject();
         ServerFrames.WriteAddress(w, AddressFor(user, room.Room));

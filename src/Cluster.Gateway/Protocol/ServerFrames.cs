@@ -111,6 +111,9 @@ internal static class ServerFrames
         if (afterMs is { } after) w.WriteNumber("afterMs", after);
     });
 
+    public static byte[] Error(long id, Rejection rejection) =>
+        Error(id, rejection.Code, rejection.Message, retry: rejection.RetryAfterMs is not null, rejection.RetryAfterMs);
+
     public static byte[] Left(string room, string code, string message) => Write(w =>
     {
         w.WriteString("op", "left");
@@ -151,7 +154,7 @@ internal static class ServerFrames
         w.WriteString("kind", item.Event.Kind);
         w.WriteString("user", item.Event.User);
         if (item.Event is ConferenceEvent happened) ConferenceFrames.WriteItem(w, happened);
-        else RoomFrames.WriteItem(w, item.Event, item.MembersAfter);
+        else RoomFrames.WriteItem(w, item);
         w.WriteNumber("at", item.AtUnixMs);
     });
 

@@ -4,7 +4,7 @@ namespace ActorCluster.Gateway;
 
 /// <summary>How far one session has been sent one room.</summary>
 /// <remarks>Owned by the session's pump, but for the fields that say so.</remarks>
-internal sealed class RoomCursor(GatewaySession session, string room, long after, RoomAccess access) : IRoomFollower
+internal sealed class RoomCursor(IRoomSubscriber session, string room, long after, RoomAccess access) : IRoomFollower
 {
     private bool _isDirty;
 

@@ -28,8 +28,6 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private readonly TimeProvider _time;
     private readonly RoomRelayDriver _rooms;
     private readonly Timer _clock;
-    private readonly MessageRates _ofUsers;
-    private readonly MessageRates _inRooms;
     private volatile bool _isStopped;
     private int _connections;
 
@@ -37,24 +35,25 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         Meters? meters = null)
     {
         meters?.Show("client.connections", "connection", "Clients of this node.", () => _connections);
-        (Media, Policy) = (media, policy);
         host.RoomsChanged += TellOfRooms;
         (_host, _node, _log, _time) = (host, node, log, time ?? TimeProvider.System);
         if (files is not null) Files = new FileDesk(host, files, () => node.Secrets, _time);
         _rooms = new RoomRelayDriver(host, log.RoomsUnreadable);
         host.WentBack += ReadAgain; // After the relays' own handler, so that clients which come back find none of the old ones.
         Tokens = new SessionToken(() => node.Secrets);
-        (_ofUsers, _inRooms) = (new MessageRates(node.UserMessages), new MessageRates(node.RoomMessages));
+        Dispatcher = new CommandDispatcher(host)
+        {
+            Media = media,
+            Policy = policy is null ? null : (user, intent, room) => policy.WhyNotAsync(user, WishOf(intent), room),
+            Limits = new RateLimits(node.UserMessages, node.RoomMessages, _time),
+        };
         _clock = new Timer(_ => Tick(), null, TickEvery, TickEvery);
     }
 
     public SessionToken Tokens { get; }
 
-    /// <summary>Null where there are no conferences.</summary>
-    public IMediaCalls? Media { get; }
-
-    /// <summary>The program's own rule; null for none.</summary>
-    public IRoomPolicy? Policy { get; }
+    /// <summary>For all clients of this node, so that they share its rate limits.</summary>
+    public CommandDispatcher Dispatcher { get; }
 
     /// <summary>Null where there is no store for them.</summary>
     public FileDesk? Files { get; }
@@ -83,16 +82,6 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         return page.Authority.Equals(host, StringComparison.OrdinalIgnoreCase)
             || _node.Origins.Any(known => IsSame(page, known))
             || _node.PageUrls.Any(known => IsSame(page, known));
-    }
-
-    /// <summary>Counts a message.</summary>
-    /// <returns>0, or after how many milliseconds it may be sent again, with the reason.</returns>
-    public (int AfterMs, string Why) CountMessage(string user, string room)
-    {
-        if (_ofUsers.Take(user, Now) is > 0 and var pause) return (pause, $"You have sent {_node.UserMessages} messages within a minute; the rest waits.");
-        var wait = _inRooms.Take(room, Now);
-        if (wait > 0) _ofUsers.GiveBack(user);
-        return (wait, $"{RoomKey.Describe(room, asBeginning: true)} takes {_node.RoomMessages} messages a minute; the rest waits.");
     }
 
     /// <summary>Takes a place for a connection, to be given back with <see cref="Leave"/>; false when there is none.</summary>
@@ -190,6 +179,13 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         Files?.Dispose();
         _rooms.Dispose();
     }
+
+    private static RoomWish WishOf(CommandIntent intent) => intent switch
+    {
+        CommandIntent.Create => RoomWish.Create,
+        CommandIntent.Join => RoomWish.Join,
+        _ => RoomWish.Speak,
+    };
 
     /// <summary>Same host and port; localhost has several names.</summary>
     private static bool IsSame(Uri page, string url) =>

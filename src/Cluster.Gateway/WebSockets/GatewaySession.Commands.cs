@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
 using ActorCluster.Membership;
@@ -6,7 +8,7 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What a client may ask.</summary>
+/// <summary>Hands a client's commands to the dispatcher, and answers them.</summary>
 internal sealed partial class GatewaySession
 {
     private readonly StayOrder _stays;
@@ -15,44 +17,63 @@ internal sealed partial class GatewaySession
 
     private void Execute(ClientFrame.Command command)
     {
-        if (WhyNot(command) is var (code, message))
+        var binding = CommandBindings.Find(command.Name);
+        var room = command.Room is null || binding is null or { To: Addressee.Nobody } ? null : KeyOf(command.Room);
+        if (Check(command, binding, room) is { } rejection)
         {
-            RefuseHere(command, code, message);
+            NoteRefused(command);
+            Answer(ServerFrames.Error(command.Id, rejection));
             return;
         }
+
         Interlocked.Increment(ref _unanswered);
-        var fields = command.Fields;
-        _ = command.Name switch
+        _ = binding switch
         {
-            "create" => ToRoomAsync(command, new CreateCommand(User) { IsAttended = true, Title = fields.Title, Topic = fields.Topic }, RoomWish.Create, _stays.Begin(command.Room!, isLeave: false)),
-            "join" => ToRoomAsync(command, new JoinCommand(User) { IsAttended = true }, RoomWish.Join, _stays.Begin(command.Room!, isLeave: false)),
-            "leave" => ToRoomAsync(command, new LeaveCommand(User), null, _stays.Begin(command.Room!, isLeave: true)),
-            "say" => ToRoomAsync(command, new SayCommand(User, command.Text!) { Reply = fields.Reply, Files = fields.Files }, RoomWish.Speak),
-            "edit" => ToRoomAsync(command, new EditCommand(User, fields.Seq, command.Text!), RoomWish.Speak),
-            "delete" => ToRoomAsync(command, new DeleteCommand(User, fields.Seq)),
-            "react" => ToRoomAsync(command, new ReactCommand(User, fields.Seq, command.Text!, fields.IsOff), RoomWish.Speak),
-            "schedule" => ToRoomAsync(command, new ConferenceCommand.Schedule(User, command.Conference!.Plan!), RoomWish.Create),
-            "do" when command.Conference is { } conference => ToRoomAsync(command, new ConferenceCommand.Do(User, conference.Act, conference.Whom, conference.Media)),
-            "do" => ToRoomAsync(command, new ManageCommand(User, fields.Act!.Value, fields.Whom, command.Text ?? "")),
-            "state" => SeeToAsync(command, StateAsync),
-            "publish" or "subscribe" or "answer" or "candidates" or "stop" => SeeToAsync(command, MediaAsync),
-            "history" => SeeToAsync(command, HistoryAsync),
-            "attach" => SeeToAsync(command, AttachAsync),
-            "file" => SeeToAsync(command, FileAsync),
-            "search" => SeeToAsync(command, SearchAsync),
-            "members" => SeeToAsync(command, MembersAsync),
-            "rooms" => SeeToAsync(command, RoomsAsync),
-            "read" => SeeToAsync(command, ReadUpToAsync),
-            "typing" => SeeToAsync(command, TypingAsync),
-            "status" => SeeToAsync(command, StatusAsync),
-            "watch" => SeeToAsync(command, WatchAsync),
-            "ping" => SeeToAsync(command, PingAsync),
-            _ => SeeToAsync(command, PresenceAsync),
+            RoomBinding change => ToRoomAsync(command, room!, change.CommandOf(User, command)),
+            QueryBinding query => SeeToAsync(command, _ => QueryAsync(command, query, query.RequestOf(room, command))),
+            _ => SeeToAsync(command, command.Name switch
+            {
+                "history" => HistoryAsync,
+                "attach" => AttachAsync,
+                "file" => FileAsync,
+                "typing" => TypingAsync,
+                "watch" => WatchAsync,
+                "ping" => PingAsync,
+                _ => throw new UnreachableException($"{command.Name} has no handler."),
+            }),
         };
     }
 
-    private async Task ToRoomAsync(ClientFrame.Command command, RoomCommand what, RoomWish? wish = null, Stay? stay = null)
+    private Rejection? Check(ClientFrame.Command command, CommandBinding? binding, string? room)
     {
+        if (Volatile.Read(ref _unanswered) >= GatewayLimits.Unanswered)
+            return new Rejection("TooManyUnanswered", $"{GatewayLimits.Unanswered} commands are unanswered; wait for answers first.");
+        if (room is null && command.Room is not null && binding is { To: not Addressee.Nobody })
+            return new Rejection("BadRoomName", $"A room's name has 1 to {ChatNames.CharactersMax} characters, no control characters, and something to see in it.");
+        return binding is null ? CommandBindings.Unknown : binding.Check(command);
+    }
+
+    private async Task QueryAsync(ClientFrame.Command command, QueryBinding query, Request request)
+    {
+        var context = new QueryContext(_gateway.Dispatcher, _caller, command);
+        if (!query.IsPage)
+        {
+            AnswerRead(await query.AnswerAsync(request, context).ConfigureAwait(false));
+            return;
+        }
+
+        // Before it takes its turn: a room that does not answer must not hold up the pages of others.
+        var rejection = request.Validate(_caller);
+        if (rejection is null && request.Room is { } room)
+            rejection = (await _gateway.Dispatcher.DispatchAsync(_caller, new AccessRequest(room)).ConfigureAwait(false)).Rejection;
+        if (rejection is not null) AnswerRead(ServerFrames.Error(command.Id, rejection));
+        else await AnswerPageAsync(async () => await query.AnswerAsync(request, context).ConfigureAwait(false)).ConfigureAwait(false);
+    }
+
+    private async Task ToRoomAsync(ClientFrame.Command command, string key, RoomCommand what)
+    {
+        var stay = what is CreateCommand or JoinCommand or LeaveCommand ? _stays.Begin(command.Room!, isLeave: what is LeaveCommand) : null;
+
         // One that was refused here never reaches the room: whoever follows it follows what it followed.
         var after = command.Prev;
         lock (_refusedHere)
@@ -63,21 +84,17 @@ internal sealed partial class GatewaySession
         RoomAccess former = default;
         try
         {
-            var key = KeyOf(command.Room!)!;
-            if (wish is { } asked && _gateway.Policy is { } policy
-                && await policy.WhyNotAsync(Credentials.Principal, asked, key).ConfigureAwait(false) is { } why)
+            var before = stay is { IsLeave: true } ? StandingIfResumingAsync(command.Room!) : null;
+            var request = new RoomRequest(key, what, new CommandId(_client, command.Id), after);
+            var result = await _gateway.Dispatcher.DispatchAsync(_caller, request).ConfigureAwait(false);
+            if (result.Rejection is { } rejection)
             {
-                NoteRefused(command);
-                answer = ServerFrames.Error(command.Id, nameof(RoomRefusal.NotAllowed), why, retry: false);
-            }
-            else if (wish == RoomWish.Speak && _gateway.CountMessage(User, key) is ( > 0 and var pause, var reason))
-            {
-                answer = ServerFrames.Error(command.Id, CodeOf(HostFailure.Busy), reason, retry: true, pause);
+                if (rejection.RetryAfterMs is null) NoteRefused(command);
+                answer = ServerFrames.Error(command.Id, rejection);
             }
             else
             {
-                var before = stay is { IsLeave: true } ? StandingIfResumingAsync(command.Room!) : null;
-                reply = await _host.ExecuteAsync(key, _isAdmin ? what with { IsAdmin = true } : what, new CommandId(_client, command.Id), after).ConfigureAwait(false);
+                reply = result.Value;
                 if (stay is { IsLeave: false } && reply.Refusal == RoomRefusal.None && command.Fields.Newest >= 0) begins = BeginOf(command, reply);
                 if (before is not null && await before.ConfigureAwait(false) is { } standing) former = RoomAccess.BeforeLeave(key, standing, reply.Seq);
                 var at = begins == reply.Head ? (await TryStandingAsync(command.Room!).ConfigureAwait(false))?.TimeOf(reply.Head) ?? 0 : 0;
@@ -113,7 +130,7 @@ internal sealed partial class GatewaySession
             w.WriteNumber("members", reply.Members);
             w.WriteNumber("head", reply.Head);
         })
-        : ServerFrames.Error(command.Id, reply.Refusal.ToString(), Explain(reply.Refusal, command.Room!), retry: false);
+        : ServerFrames.Error(command.Id, Rejections.Of(reply.Refusal, command.Room!));
 
     private void Settle(string room, Stay stay, RoomReply? reply, byte[] answer, long? begins, RoomAccess former) => _stays.Settle(room, stay, () =>
     {
@@ -121,38 +138,6 @@ internal sealed partial class GatewaySession
         else if (stay.IsLeave) Leave(room, reply.Seq, former, answer);
         else Join(room, RoomAccess.Of(room, reply), begins ?? Math.Max(reply.Seq, reply.Since), answer);
     });
-
-    private async Task StateAsync(ClientFrame.Command command)
-    {
-        var standing = await _host.StandingAsync(KeyOf(command.Room!)!, User, withState: true).ConfigureAwait(false);
-        AnswerRead(standing.Conference is { } state
-            ? ServerFrames.Ok(command.Id, w =>
-            {
-                ConferenceFrames.WriteState(w, state, standing.Head);
-                MediaFields.Write(w, _gateway.Media?.IceServersFor(User) ?? []);
-            })
-            : ServerFrames.Error(command.Id, "NotInRoom", Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
-    }
-
-    /// <summary>Carried to the media server of the conference. Neither ordered nor remembered: whoever gets no answer begins anew.</summary>
-    private async Task MediaAsync(ClientFrame.Command command)
-    {
-        var reply = _gateway.Media is { } media ? await media.CallAsync(ConferenceKey.NameOf(KeyOf(command.Room!)!), User, command.Media!).ConfigureAwait(false) : MediaReply.Failed(MediaFailure.Refused, "This server carries no media.");
-        AnswerRead(reply.Failure is { } failure
-            ? ServerFrames.Error(command.Id, $"Media{failure}", reply.Text, retry: false)
-            : ServerFrames.Ok(command.Id, w => MediaFields.Write(w, reply)));
-    }
-
-    private async Task PresenceAsync(ClientFrame.Command command)
-    {
-        var people = await _host.PresenceOfAsync(command.Users).ConfigureAwait(false);
-        AnswerRead(ServerFrames.Ok(command.Id, w =>
-        {
-            w.WriteStartArray("online");
-            foreach (var person in people.Where(p => p.IsOnline)) w.WriteStringValue(person.User);
-            w.WriteEndArray();
-        }));
-    }
 
     /// <summary>Sees to a read; whatever goes wrong, it is answered, or its connection has ended.</summary>
     private async Task SeeToAsync(ClientFrame.Command command, Func<ClientFrame.Command, Task> read)
@@ -177,12 +162,6 @@ internal sealed partial class GatewaySession
         Answer(frame);
     }
 
-    private void RefuseHere(ClientFrame.Command command, string code, string message)
-    {
-        NoteRefused(command);
-        Answer(ServerFrames.Error(command.Id, code, message, retry: false));
-    }
-
     private void NoteRefused(ClientFrame.Command command)
     {
         lock (_refusedHere)
@@ -200,7 +179,7 @@ internal sealed partial class GatewaySession
             failure = new HostException(HostFailure.Unavailable, "The node failed at it; ask again."); // Perhaps done, and a repeat is harmless.
         }
         if (failure.Kind is HostFailure.NotHosted)
-            return ServerFrames.Error(command.Id, "BadCommand", command.Name == "presence" ? "This server hosts no presence." : NotHosted(command.Room!), retry: false);
+            return ServerFrames.Error(command.Id, "BadCommand", command.Room is null ? "This server hosts no presence." : NotHosted(command.Room), retry: false);
         // While the store is away clients come back within a second of its return, not all at the same moment.
         int? after = failure.IsRetryable && _host.State is HostState.StoreAway ? Random.Shared.Next(500, 1_000) : null;
         return ServerFrames.Error(command.Id, CodeOf(failure.Kind), failure.Message, failure.IsRetryable, after);

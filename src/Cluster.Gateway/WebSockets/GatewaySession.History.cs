@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
 
@@ -18,19 +19,19 @@ internal sealed partial class GatewaySession
     {
         // While the store is away, the room's owner may still reach it: it is asked for what this node does not remember.
         if (_host.State is HostState.StoreAway && await AnswerPageAsync(() => Task.FromResult(Remembered(command))).ConfigureAwait(false)) return;
-        RoomStanding standing;
+        Result<RoomAccess> access;
         try
         {
-            standing = await _host.StandingAsync(KeyOf(command.Room!)!, User).WaitAsync(HistoryPatience).ConfigureAwait(false);
+            access = await _gateway.Dispatcher.DispatchAsync(_caller, new AccessRequest(KeyOf(command.Room!)!)).AsTask()
+                .WaitAsync(HistoryPatience).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is TimeoutException or HostException { Kind: HostFailure.StoreUnavailable or HostFailure.Timeout })
         {
             if (await AnswerPageAsync(() => Task.FromResult(Remembered(command))).ConfigureAwait(false)) return;
             throw cause as HostException ?? new HostException(HostFailure.Timeout, $"{RoomKey.Describe(command.Room!, asBeginning: true)} has not answered within {HistoryPatience.TotalSeconds} s; ask again.");
         }
-        var access = RoomAccess.Of(standing);
-        if (!access.IsMember) AnswerRead(ServerFrames.Error(command.Id, "NotInRoom", Explain(RoomRefusal.NotInRoom, command.Room!), retry: false));
-        else await AnswerPageAsync(async () => await PageAsync(command, access).ConfigureAwait(false)).ConfigureAwait(false);
+        if (access.Rejection is { } rejection) AnswerRead(ServerFrames.Error(command.Id, rejection));
+        else await AnswerPageAsync(async () => await PageAsync(command, access.Value).ConfigureAwait(false)).ConfigureAwait(false);
     }
 
     /// <summary>Answers with a page, if there is one. The command counts as unanswered until then, or a client could have any number of pages read for it.</summary>
@@ -82,7 +83,7 @@ internal sealed partial class GatewaySession
     private async Task<List<RoomItem>?> ForwardsAsync(ClientFrame.Command command, HistoryRange page, long head)
     {
         var (key, items, bytes) = (KeyOf(command.Room!)!, new List<RoomItem>(), 0);
-        for (var part = ItemsPerRead; part == ItemsPerRead && items.Count < page.Limit && bytes <= FrameBytesSoft;)
+        for (var part = ItemsPerRead; part == ItemsPerRead && items.Count < page.Limit && bytes <= GatewayLimits.FrameBytesSoft;)
         {
             if (await _relays.PageAsync(key, items.Count > 0 ? items[^1].Seq : page.After, Math.Min(ItemsPerRead, page.Limit - items.Count), head).ConfigureAwait(false) is not { } read) return null;
             part = read.Count;
@@ -96,7 +97,7 @@ internal sealed partial class GatewaySession
     private async Task<List<RoomItem>?> BackwardsAsync(ClientFrame.Command command, HistoryRange page)
     {
         var (key, items, bytes) = (KeyOf(command.Room!)!, new List<RoomItem>(), 0);
-        for (var before = page.Before; before - 1 > page.After && bytes <= FrameBytesSoft;)
+        for (var before = page.Before; before - 1 > page.After && bytes <= GatewayLimits.FrameBytesSoft;)
         {
             var after = Math.Max(page.After, before - 1 - ItemsPerRead);
             if (await _relays.PageAsync(key, after, (int)(before - 1 - after), before - 1).ConfigureAwait(false) is not { } read) return null;
@@ -130,7 +131,7 @@ internal sealed partial class GatewaySession
         for (var i = 0; i < items.Count; i++)
         {
             bytes += ServerFrames.Item(items[page.IsBackwards ? items.Count - 1 - i : i]).Length;
-            if (i == 0 || bytes <= FrameBytesSoft) continue;
+            if (i == 0 || bytes <= GatewayLimits.FrameBytesSoft) continue;
             (first, end) = page.IsBackwards ? (items.Count - i, end) : (0, i);
             break;
         }

@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
@@ -90,7 +91,7 @@ internal sealed partial class GatewaySession
             if (!wasGone || _stays.LeavesUnderWay(resumed.Room) > 0) return false;
             _resuming.Remove(resumed.Room);
             // In one moment: a join that is answered next must be told of after it.
-            Answer(ServerFrames.Left(resumed.Room, "NotInRoom", Explain(RoomRefusal.NotInRoom, resumed.Room)));
+            Answer(ServerFrames.Left(resumed.Room, "NotInRoom", Rejections.Explain(RoomRefusal.NotInRoom, resumed.Room)));
             return true;
         }
     }

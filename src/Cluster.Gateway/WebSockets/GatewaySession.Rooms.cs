@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 
@@ -21,7 +22,7 @@ internal sealed partial class GatewaySession
         {
             lock (_lock) _resuming.Remove(room);
             Answer(ok);
-            Answer(ServerFrames.Left(room, nameof(RoomRefusal.NotInRoom), Explain(RoomRefusal.NotInRoom, room)));
+            Answer(ServerFrames.Left(room, nameof(RoomRefusal.NotInRoom), Rejections.Explain(RoomRefusal.NotInRoom, room)));
             return;
         }
         RoomCursor? cursor;
@@ -170,7 +171,7 @@ internal sealed partial class GatewaySession
             ConferenceEvent.Did or ManagedEvent => RoomRefusal.Removed,
             _ => RoomRefusal.NotInRoom,
         };
-        Answer(ServerFrames.Left(cursor.Room, refusal.ToString(), refusal == RoomRefusal.NotInRoom ? $"You left {RoomKey.Describe(cursor.Room)} on another connection." : Explain(refusal, cursor.Room)));
+        Answer(ServerFrames.Left(cursor.Room, refusal.ToString(), refusal == RoomRefusal.NotInRoom ? $"You left {RoomKey.Describe(cursor.Room)} on another connection." : Rejections.Explain(refusal, cursor.Room)));
         return End(cursor);
     }
 

@@ -6,7 +6,6 @@ namespace ActorCluster.Gateway;
 internal sealed partial class GatewaySession
 {
     private const int ItemsPerFrame = 256;
-    private const int FrameBytesSoft = 256 * 1024;
     private const int SharedFrameBytes = 16 * 1024; // A room keeps its last one.
     private static readonly TimeSpan ReadAgainAfter = TimeSpan.FromMilliseconds(200);
 
@@ -48,7 +47,7 @@ internal sealed partial class GatewaySession
     private bool Write(RoomCursor cursor, long end)
     {
         var now = Now;
-        for (var i = 0; i < _items.Count && _items[i].Seq <= end && _frame.Length < FrameBytesSoft;)
+        for (var i = 0; i < _items.Count && _items[i].Seq <= end && _frame.Length < GatewayLimits.FrameBytesSoft;)
         {
             var run = i;
             while (run < _items.Count && _items[run].Seq <= end && MayDigest(cursor, _items[run])) run++;
@@ -72,7 +71,7 @@ internal sealed partial class GatewaySession
         }
         if (_frame.Length == 0) return false;
         _frame.Close();
-        if (_items.Count == ItemsPerFrame || _frame.Length >= FrameBytesSoft) MarkDirty(cursor);
+        if (_items.Count == ItemsPerFrame || _frame.Length >= GatewayLimits.FrameBytesSoft) MarkDirty(cursor);
         return true;
     }
 

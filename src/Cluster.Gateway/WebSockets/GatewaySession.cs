@@ -11,7 +11,7 @@ namespace ActorCluster.Gateway;
 
 /// <summary>One client connection: reads frames, sends answers and room streams. Holds nothing that a reconnect to another node would miss.</summary>
 /// <remarks>The reading loop and the pump that sends are the only ones that touch the socket; everything else leaves work under one short lock.</remarks>
-internal sealed partial class GatewaySession
+internal sealed partial class GatewaySession : IRoomSubscriber
 {
     private const int SpreadStepMs = 50;
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(2);
@@ -26,7 +26,7 @@ internal sealed partial class GatewaySession
     private volatile bool _isClosing;
     private TimeSpan _tokenAt;
     private int _badFrames;
-    private readonly bool _isAdmin;
+    private readonly Caller _caller;
     private ClientId _client;
     private int _spreadMs;
     private readonly string _filesAt;
@@ -35,7 +35,7 @@ internal sealed partial class GatewaySession
         WebSocket socket, Credentials credentials, string user, string filesAt, ILogger log)
     {
         (_gateway, _host, _relays, _socket, Credentials, User, _filesAt, _log) = (gateway, host, relays, socket, credentials, user, filesAt, log);
-        _isAdmin = credentials.Principal.IsInRole("admin");
+        _caller = new Caller(user, credentials.Principal);
         _stays = new StayOrder(_lock);
     }
 

@@ -90,7 +90,7 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
         };
         var ann = (await net.StartInOrderAsync("ann"))[0];
         Assert.Equal(
-            [(false, "akka.persistence.journal.actorcluster.replay-filter.mode"), (false, "Cluster:Downing:QuorumSize")], ann.Status.Findings.Select(f => (f.IsFault, f.Text.Split(' ')[0])));
+            [(false, "Cluster:Downing:QuorumSize"), (false, "akka.persistence.journal.actorcluster.replay-filter.mode")], ann.Status.Findings.Select(f => (f.IsFault, f.Text.Split(' ')[0])));
     }
 
     private static Task<IActorRef> RegionAsync(TestNode node, string shard) =>

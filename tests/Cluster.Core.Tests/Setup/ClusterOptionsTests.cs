@@ -33,7 +33,7 @@ public sealed class ClusterOptionsTests
     [InlineData("Store:Sqlite", "Host=db1;Password=geheim", "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres.")]
     [InlineData("Secret", "short", "Cluster:Secret is shorter than 8 characters; give a long random text, for example the output of: openssl rand -hex 32")]
     [InlineData("Hosts", "a,b,a", "Cluster:Hosts is 'a,b,a', which has 'a' 2 times; name each node once.")]
-    [InlineData("Store:Postgres", "Host=db1", "Cluster:Store has both Sqlite (cluster.db) and Postgres; a cluster has one store. Remove one.")]
+    [InlineData("Store:Postgres", "Host=db1", "Cluster:Store has both Sqlite (cluster.db) and Postgres; a cluster has one database. Remove one.")]
     public void A_value_that_cannot_be_is_told_with_key_value_and_mend(string key, string value, string fault) =>
         Assert.Equal(fault, Assert.Throws<ClusterStartException>(() => Read([.. s_good.Where(s => !s.Item1.StartsWith(key + ":", StringComparison.Ordinal)), (key, value)])).Message);
 
@@ -43,7 +43,7 @@ public sealed class ClusterOptionsTests
         var refused = Assert.Throws<ClusterStartException>(() => Read(("Node:Nmae", "x"), ("Node:Capacity", "much"), ("Node:Link", "here"), ("Retention:JournalRows", "5")));
 
         Assert.Equal(64, refused.ExitCode);
-        Assert.Equal(["Node:Capacity", "Node:Nmae", "Node:Link", "Store", "Secret", "Retention:JournalRows"], refused.Message.Split('\n').Select(line => line["Cluster:".Length..line.IndexOf(' ', StringComparison.Ordinal)]));
+        Assert.Equal(["Node:Capacity", "Node:Nmae", "Store", "Node:Link", "Secret", "Retention:JournalRows"], refused.Message.Split('\n').Select(line => line["Cluster:".Length..line.IndexOf(' ', StringComparison.Ordinal)]));
     }
 
     [Fact]

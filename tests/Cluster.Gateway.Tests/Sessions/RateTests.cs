@@ -1,3 +1,4 @@
+using ActorCluster.Commands;
 using ActorCluster.Gateway.Tests.Hosts;
 using static ActorCluster.Gateway.Tests.Frames;
 

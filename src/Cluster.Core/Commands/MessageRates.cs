@@ -1,4 +1,4 @@
-namespace ActorCluster.Gateway;
+namespace ActorCluster.Commands;
 
 /// <summary>How much each user says, or how much is said in each room: so many messages at once, and as many again in each minute. Thread-safe.</summary>
 /// <param name="perMinute">0: no limit.</param>

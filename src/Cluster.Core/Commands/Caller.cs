@@ -1,0 +1,14 @@
+using System.Security.Claims;
+
+namespace ActorCluster.Commands;
+
+/// <summary>Who makes a request.</summary>
+/// <param name="User">The user in whose name it is made; empty if the application asks for itself.</param>
+/// <param name="Principal">As the application has signed the user in; null for a call in the same process.</param>
+internal sealed record Caller(string User, ClaimsPrincipal? Principal = null)
+{
+    /// <summary>The application's own code. Policy, rate limits and the rule for who may read a room do not apply to it.</summary>
+    public bool IsTrusted => Principal is null;
+
+    public bool IsAdmin { get; } = Principal?.IsInRole("admin") == true;
+}

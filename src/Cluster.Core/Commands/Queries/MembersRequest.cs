@@ -1,0 +1,23 @@
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>A page of a room's members, by name.</summary>
+/// <param name="Room">The room's key.</param>
+/// <param name="After">The last name of the page before; empty for the first page.</param>
+/// <param name="Limit">The size of the page.</param>
+internal sealed record MembersRequest(string Room, string After, long Limit) : Request<IReadOnlyList<RoomMember>>(Room)
+{
+    public const int ListMax = 500;
+
+    public override Rejection? Validate(Caller caller) => Rejections.UnlessLimit(Limit, caller.IsTrusted ? 2 * ListMax : ListMax, "members");
+
+    public override async Task<Result<IReadOnlyList<RoomMember>>> HandleAsync(RequestContext context)
+    {
+        // The application's own calls wake no room.
+        if (!context.Caller.IsTrusted && await new AccessRequest(Room!).HandleAsync(context).ConfigureAwait(false) is { Rejection: { } denied }) return denied;
+        return await context.Host.MembersAsync(Room!, After, (int)Limit).ConfigureAwait(false) is { } members
+            ? Result.Of(members)
+            : Rejections.DatabaseUnavailable();
+    }
+}

@@ -1,0 +1,16 @@
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>What others may know of some users, each once, in ordinal order.</summary>
+internal sealed record PresenceQuery(IReadOnlyCollection<string> Users) : Request<IReadOnlyList<PersonPresence>>(Room: null)
+{
+    private const int UsersMax = 500;
+
+    public override Rejection? Validate(Caller caller) =>
+        caller.IsTrusted || Users.Count is >= 1 and <= UsersMax ? null : Rejection.Invalid("users", $"presence needs 1 to {UsersMax} users.");
+
+    public override async Task<Result<IReadOnlyList<PersonPresence>>> HandleAsync(RequestContext context) =>
+        Result.Of(await context.Host.PresenceOfAsync(Users).ConfigureAwait(false));
+}

@@ -1,0 +1,47 @@
+using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>The rejections that many requests share, with their messages for people.</summary>
+internal static class Rejections
+{
+    public static Rejection Of(RoomRefusal refusal, string room) => new(refusal.ToString(), Explain(refusal, room));
+
+    /// <summary>Clients come back within a second, and not all at the same moment.</summary>
+    public static Rejection DatabaseUnavailable() =>
+        new(nameof(HostFailure.StoreUnavailable), "The database is unavailable; ask again.") { RetryAfterMs = Random.Shared.Next(500, 1_000) };
+
+    /// <summary>For the size of a page.</summary>
+    public static Rejection? UnlessLimit(long limit, int max, string command) =>
+        limit < 1 || limit > max ? Rejection.OutOfRange("limit", $"{command} needs a limit of 1 to {max}.") : null;
+
+    public static string Explain(RoomRefusal refusal, string room) => refusal switch
+    {
+        RoomRefusal.NotInRoom => $"You are not in {RoomKey.Describe(room)}; join it first.",
+        RoomRefusal.RoomExists when ConferenceKey.Is(room) => $"The name {ConferenceKey.NameOf(room)} was used for a conference; take another one, or join it.",
+        RoomRefusal.RoomExists => $"Room {room} exists; join it.",
+        RoomRefusal.TextTooLong =>
+            $"A message has at most {ChatRoom.TextCharactersMax} characters, a title {ChatRoom.TitleCharactersMax}, " +
+            $"a topic {ChatRoom.TopicCharactersMax}; split or shorten it.",
+        RoomRefusal.RoomFull when ConferenceKey.Is(room) => $"{RoomKey.Describe(room, asBeginning: true)} is full.",
+        RoomRefusal.RoomFull => $"Room {room} has {ChatRoom.MembersMax} members, the most a room may have.",
+        RoomRefusal.Waiting => "You wait until a host lets you in, or until it opens; join again to see.",
+        RoomRefusal.Locked => $"{RoomKey.Describe(room, asBeginning: true)} is locked; ask a host to unlock it.",
+        RoomRefusal.Ended => $"{RoomKey.Describe(room, asBeginning: true)} has ended.",
+        RoomRefusal.Removed => $"You were removed from {RoomKey.Describe(room)}.",
+        RoomRefusal.NotHost => "Only a host may do that, or only the user concerned.",
+        RoomRefusal.NobodyThere => "Nobody of that name is there, or waits.",
+        RoomRefusal.LastHost => "A conference keeps one host; make somebody else a host first.",
+        RoomRefusal.MediaNotAllowed => $"{RoomKey.Describe(room, asBeginning: true)} is not for such media.",
+        RoomRefusal.NotInvited => "There is no such room, or you are not invited to it.",
+        RoomRefusal.NotAllowed => "Your role in this room does not let you do that.",
+        RoomRefusal.Closed => $"{RoomKey.Describe(room, asBeginning: true)} is closed: it can be read, and an owner can open it again.",
+        RoomRefusal.LastOwner => "A room keeps one owner; make somebody else an owner first.",
+        RoomRefusal.NoSuchMessage => "There is no such message, or it was deleted.",
+        RoomRefusal.TooManyReactions => $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, by {ChatRoom.ReactingMax} people each.",
+        RoomRefusal.NoSuchFile => "There is no such file, or it is not for you; a file is attached once, by the user who uploaded it, in the same room.",
+        _ => refusal.ToString(),
+    };
+}

@@ -1,0 +1,46 @@
+using ActorCluster.Conferences;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>Something that a caller asks of the cluster, whatever transport it came by.</summary>
+/// <param name="Room">The key of the room that it concerns; null for none.</param>
+internal abstract record Request(string? Room)
+{
+    /// <summary>What the application's policy is asked about; null for nothing.</summary>
+    public virtual CommandIntent? Intent => null;
+
+    /// <summary>It counts as a message against the rate limits.</summary>
+    public virtual bool IsRateLimited => false;
+
+    /// <summary>What is wrong with it, as far as that can be told without asking the cluster; null for nothing.</summary>
+    public virtual Rejection? Validate(Caller caller) => null;
+}
+
+/// <summary>A request together with its handler.</summary>
+internal abstract record Request<TResult>(string? Room) : Request(Room)
+{
+    /// <summary>Called by <see cref="CommandDispatcher"/> once the request has passed its checks.</summary>
+    /// <exception cref="HostException">The cluster did not answer.</exception>
+    public abstract Task<Result<TResult>> HandleAsync(RequestContext context);
+}
+
+/// <summary>What a handler works with.</summary>
+/// <param name="Caller">Who asks.</param>
+/// <param name="Host">Rooms and presence.</param>
+/// <param name="Media">Media servers; null if this node reaches none.</param>
+internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IMediaCalls? Media);
+
+/// <summary>A value, or why there is none.</summary>
+internal readonly record struct Result<T>(T Value, Rejection? Rejection = null)
+{
+    public static implicit operator Result<T>(Rejection rejection) => new(default!, rejection);
+}
+
+internal static class Result
+{
+    public static Result<T> Of<T>(T value) => new(value);
+}
+
+/// <summary>The result of a request that returns nothing.</summary>
+internal readonly record struct Nothing;

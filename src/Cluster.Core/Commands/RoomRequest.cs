@@ -1,0 +1,34 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>Carries any <see cref="RoomCommand"/> to its room. What the room rejects is in the reply.</summary>
+/// <param name="Room">The room's key.</param>
+/// <param name="Command">What is asked.</param>
+/// <param name="Id">The idempotency key.</param>
+/// <param name="After">As in <see cref="IRoomHost.ExecuteAsync"/>.</param>
+internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId Id, long After = IRoomHost.Unordered) : Request<RoomReply>(Room)
+{
+    /// <summary>The code of a command that not all members know yet.</summary>
+    public const string NotSupported = "NotSupported";
+
+    /// <summary>A longer text might not fit into a frame between nodes, and no room takes it.</summary>
+    private const int CharactersSentMax = 32_000;
+
+    public override CommandIntent? Intent => Command.Intent;
+
+    public override bool IsRateLimited => Intent == CommandIntent.Speak;
+
+    public override Rejection? Validate(Caller caller) => Command.Validate(RoomKey.KindOf(Room!));
+
+    public override async Task<Result<RoomReply>> HandleAsync(RequestContext context)
+    {
+        if (RoomCodecs.All.Of(Command).Capability is { } needed && context.Host.MemberWithout(needed) is { } older)
+            return new Rejection(NotSupported, $"Node {older} runs an older release that does not know this command. It works once all nodes are updated.");
+        if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax) return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
+
+        var command = context.Caller.IsAdmin ? Command with { IsAdmin = true } : Command;
+        return Result.Of(await context.Host.ExecuteAsync(Room!, command, Id, After).ConfigureAwait(false));
+    }
+}

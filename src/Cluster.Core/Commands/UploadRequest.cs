@@ -1,0 +1,26 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>Asks whether the caller may upload a file to a room. Returns the file's name as it will be stored.</summary>
+internal sealed record UploadRequest(string Room, string Name, long Bytes) : Request<string>(Room)
+{
+    public override CommandIntent? Intent => CommandIntent.Speak;
+
+    public override Rejection? Validate(Caller caller) =>
+        FileName.Of(Name) is null
+            ? Rejection.Invalid("name", $"attach needs a name of 1 to {FileName.CharactersMax} characters that can be seen, without a path.")
+        : Bytes == 0 ? new Rejection("FileEmpty", "attach: the file is empty, or bytes is missing; there is nothing to send.")
+        : Bytes > RoomFile.BytesMax
+            ? new Rejection("FileTooLarge", $"A file has at most {RoomFile.BytesMax / 1024 / 1024} MB ({RoomFile.BytesMax} bytes), and this one {Bytes}.")
+        : null;
+
+    public override async Task<Result<string>> HandleAsync(RequestContext context)
+    {
+        var standing = await context.Host.StandingAsync(Room!, context.Caller.User).ConfigureAwait(false);
+        return standing.JoinedSeq == 0 ? Rejections.Of(RoomRefusal.NotInRoom, Room!)
+            : standing.IsClosed ? Rejections.Of(RoomRefusal.Closed, Room!)
+            : Result.Of(FileName.Of(Name)!);
+    }
+}

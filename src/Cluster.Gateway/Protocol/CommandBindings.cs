@@ -1,0 +1,92 @@
+using System.Text.Json;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Conferences;
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
+using To = ActorCluster.Gateway.Addressee;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>All commands of the client protocol (docs/client-protocol.md, "Commands").</summary>
+internal static class CommandBindings
+{
+    private static readonly Dictionary<string, CommandBinding> s_all = new(StringComparer.Ordinal)
+    {
+        ["create"] = new RoomBinding(To.Room, (user, f) => new CreateCommand(user) { IsAttended = true, Title = f.Fields.Title, Topic = f.Fields.Topic }),
+        ["join"] = new RoomBinding(
+            To.Room, (user, _) => new JoinCommand(user) { IsAttended = true },
+            f => f.Fields.Newest > GatewayLimits.ListMax ? $"a newest of {GatewayLimits.ListMax} at most" : null),
+        ["leave"] = new RoomBinding(To.Room, (user, _) => new LeaveCommand(user)),
+        ["say"] = new RoomBinding(
+            To.Room, (user, f) => new SayCommand(user, f.Text!) { Reply = f.Fields.Reply, Files = f.Fields.Files },
+            f => f.Text is null ? "a text; the empty text is legal" : null),
+        ["edit"] = new RoomBinding(To.ChatRoom, (user, f) => new EditCommand(user, f.Fields.Seq, f.Text!), SeqAndText),
+        ["delete"] = new RoomBinding(To.ChatRoom, (user, f) => new DeleteCommand(user, f.Fields.Seq), Seq),
+        ["react"] = new RoomBinding(To.ChatRoom, (user, f) => new ReactCommand(user, f.Fields.Seq, f.Text!, f.Fields.IsOff), SeqAndText),
+        ["do"] = new RoomBinding(To.Room, Act, f => f.Conference is null && f.Fields.Act is null ? $"an act: {RoomFields.Acts}" : null),
+        ["read"] = new QueryBinding<Nothing>(To.Room, (room, f) => new ReadUpToRequest(room!, f.Fields.Seq), lacks: Seq),
+        ["typing"] = new(To.ChatRoom),
+        ["history"] = new(To.Room, HistoryRange),
+        ["search"] = new QueryBinding<MessagePage>(
+            To.RoomOrNobody, (room, f) => new SearchRequest(room, f.Text ?? "", f.Limit, f.Fields.Before), RoomFrames.WritePage)
+        { IsPage = true },
+        ["members"] = new QueryBinding<IReadOnlyList<RoomMember>>(
+            To.Room, (room, f) => new MembersRequest(room!, f.Fields.Behind, f.Limit), (json, members, _) => RoomFrames.WriteMembers(json, members)),
+        ["attach"] = new(To.ChatRoom),
+        ["file"] = new(To.ChatRoom, f => RoomFile.IsId(f.Fields.File) ? null : "the id of one, as the message that carries it has it"),
+        ["rooms"] = new QueryBinding<IReadOnlyList<OwnRoom>>(
+            To.Nobody, (_, _) => new OwnRoomsRequest(), (json, rooms, asked) => RoomFrames.WriteOwn(json, rooms, asked.Caller.User)),
+        ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(To.Nobody, (_, f) => new PresenceQuery(f.Users), WriteOnline),
+        ["status"] = new QueryBinding<Nothing>(
+            To.Nobody, (_, f) => new StatusRequest(f.Fields.Show!.Value, f.Text ?? ""),
+            lacks: f => f.Fields.Show is null ? "a show: available, away, busy, doNotDisturb or invisible" : null),
+        ["watch"] = new(To.Nobody, Watched),
+        ["ping"] = new(To.Nobody),
+        ["schedule"] = new RoomBinding(To.Conference, (user, f) => new ConferenceCommand.Schedule(user, f.Conference!.Plan!)),
+        ["state"] = new QueryBinding<(ConferenceState State, long Head)>(To.Conference, (room, _) => new ConferenceStateRequest(room!), WriteState),
+        ["publish"] = MediaCall(),
+        ["subscribe"] = MediaCall(),
+        ["answer"] = MediaCall(),
+        ["candidates"] = MediaCall(),
+        ["stop"] = MediaCall(),
+    };
+
+    public static Rejection Unknown { get; } = new(Rejection.BadCommand, $"Unknown cmd; there are {string.Join(", ", s_all.Keys)}.");
+
+    public static CommandBinding? Find(string name) => s_all.GetValueOrDefault(name);
+
+    private static QueryBinding<MediaReply> MediaCall() =>
+        new(To.Conference, (room, f) => new MediaCallRequest(room!, f.Media!), (json, reply, _) => MediaFields.Write(json, reply));
+
+    private static RoomCommand Act(string user, ClientFrame.Command frame) => frame.Conference is { } conference
+        ? new ConferenceCommand.Do(user, conference.Act, conference.Whom, conference.Media)
+        : new ManageCommand(user, frame.Fields.Act!.Value, frame.Fields.Whom, frame.Text ?? "");
+
+    private static string? Seq(ClientFrame.Command frame) => frame.Fields.Seq == 0 ? "the seq of a message" : null;
+
+    private static string? SeqAndText(ClientFrame.Command frame) =>
+        frame.Fields.Seq == 0 || frame.Text is null ? "the seq of a message, and a text" : null;
+
+    private static string? HistoryRange(ClientFrame.Command frame) =>
+        frame.Limit is < 1 or > GatewayLimits.ListMax ? $"a limit of 1 to {GatewayLimits.ListMax}"
+        : (frame.After < 0) == (frame.Fields.Before == 0) ? "an after of 0 or more, or a before of 1 or more"
+        : null;
+
+    private static string? Watched(ClientFrame.Command frame) => frame.Users.Length > GatewayLimits.WatchedMax || !frame.Users.All(ChatNames.IsUser)
+        ? $"{GatewayLimits.WatchedMax} users at most, each with a name that can be one"
+        : null;
+
+    private static void WriteOnline(Utf8JsonWriter json, IReadOnlyList<PersonPresence> people, QueryContext asked)
+    {
+        json.WriteStartArray("online");
+        foreach (var person in people.Where(person => person.IsOnline)) json.WriteStringValue(person.User);
+        json.WriteEndArray();
+    }
+
+    private static void WriteState(Utf8JsonWriter json, (ConferenceState State, long Head) known, QueryContext asked)
+    {
+        ConferenceFrames.WriteState(json, known.State, known.Head);
+        MediaFields.Write(json, asked.Dispatcher.Media?.IceServersFor(asked.Caller.User) ?? []);
+    }
+}
