@@ -118,6 +118,18 @@ public sealed partial class ClusterClient
         return SeqAsync(CommandKind.React, room, new() { Seq = From(1, seq), Text = emoji, Off = off }, cancel);
     }
 
+    /// <summary>Pins a message. Moderators and owners may, and in a direct conversation both users. A room keeps its 50 newest pins.</summary>
+    /// <returns>The sequence number of the change; 0 if nothing changed.</returns>
+    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotAllowed"/> or <see cref="ErrorCodes.NotSupported"/>.</exception>
+    /// <exception cref="ClientResetException">The outcome is unknown; a retry is safe.</exception>
+    public Task<long> PinMessageAsync(string room, long seq, CancellationToken cancel = default) =>
+        SeqAsync(CommandKind.Pin, room, new() { Seq = From(1, seq) }, cancel);
+
+    /// <summary>Unpins a message.</summary>
+    /// <inheritdoc cref="PinMessageAsync" path="/*[not(self::summary)]" />
+    public Task<long> UnpinMessageAsync(string room, long seq, CancellationToken cancel = default) =>
+        SeqAsync(CommandKind.Unpin, room, new() { Seq = From(1, seq) }, cancel);
+
     /// <summary>Changes a room, or what somebody may do in it.</summary>
     /// <param name="room">The room.</param>
     /// <param name="act">Such as <c>invite</c>, <c>ban</c> or <c>title</c> (docs/client-protocol.md, "Permissions").</param>

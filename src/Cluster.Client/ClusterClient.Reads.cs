@@ -34,6 +34,14 @@ public sealed partial class ClusterClient
         return FindAsync<SearchPage>(CommandKind.Search, room is null ? "" : Named(room), new() { Text = text, Before = before > 0 ? before : null, Limit = limit }, cancel);
     }
 
+    /// <summary>Reads the pinned messages of a room, the newest message first.</summary>
+    /// <param name="room">A room that the user is a member of.</param>
+    /// <param name="before">Goes on where <see cref="SearchPage.Before"/> says; 0 for the first page.</param>
+    /// <param name="cancel">Stops the wait.</param>
+    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
+    public Task<SearchPage> PinnedMessagesAsync(string room, long before = 0, CancellationToken cancel = default) =>
+        FindAsync<SearchPage>(CommandKind.Pinned, Named(room), new() { Before = before > 0 ? before : null }, cancel);
+
     /// <summary>Asks who is in a room, by name.</summary>
     /// <param name="room">A room that the user is a member of.</param>
     /// <param name="behind">The last name of the page before; null for the first page.</param>

@@ -66,6 +66,9 @@ public static class ErrorCodes
     /// <summary>The user's role does not let him, or the server's own rules.</summary>
     public const string NotAllowed = "NotAllowed";
 
+    /// <summary>A node of the cluster runs a release that does not know the command. It works once all are updated.</summary>
+    public const string NotSupported = "NotSupported";
+
     /// <summary>Nobody speaks in the room or joins it now.</summary>
     public const string Closed = "Closed";
 

@@ -9,6 +9,8 @@ internal enum CommandKind
     Edit,
     Delete,
     React,
+    Pin,
+    Unpin,
     Do,
     Schedule,
 
@@ -17,6 +19,7 @@ internal enum CommandKind
     Typing,
     History,
     Search,
+    Pinned,
     Members,
     Attach,
     File,

@@ -38,6 +38,9 @@ public enum RoomItemKind
 
     /// <summary><see cref="RoomItem.User"/> gave the message <see cref="RoomItem.Of"/> the emoji <see cref="RoomItem.Text"/>, or took it back.</summary>
     Reacted,
+
+    /// <summary><see cref="RoomItem.User"/> pinned the message <see cref="RoomItem.Of"/>, or with <see cref="RoomItem.IsTakenBack"/> unpinned it.</summary>
+    Pinned,
 }
 
 /// <summary>One item of a room's stream. It covers the sequences <paramref name="From"/> to <paramref name="Seq"/>.</summary>
@@ -79,7 +82,7 @@ public readonly record struct RoomItem(
     /// <summary>Edited: another change followed, which has an item of its own; there is no text.</summary>
     public bool IsSuperseded { get; init; }
 
-    /// <summary>Reacted: the emoji was taken back.</summary>
+    /// <summary>Reacted and Pinned: the emoji or the pin was taken back.</summary>
     public bool IsTakenBack { get; init; }
 }
 

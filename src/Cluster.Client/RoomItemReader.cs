@@ -112,5 +112,6 @@ internal static class RoomItemReader
         : json.ValueTextEquals("edited"u8) ? RoomItemKind.Edited
         : json.ValueTextEquals("deleted"u8) ? RoomItemKind.Deleted
         : json.ValueTextEquals("reacted"u8) ? RoomItemKind.Reacted
+        : json.ValueTextEquals("pinned"u8) ? RoomItemKind.Pinned
         : RoomItemKind.Unknown;
 }

@@ -58,7 +58,7 @@ internal sealed class ServerFrame
     {
         CommandKind.Join => new Joined(Seq, Members) { Head = Head > 0 ? Head : Seq, After = After ?? Seq },
         CommandKind.History => new HistoryPage(TakeItems(), Head, Stale) { Begins = Begins },
-        CommandKind.Search => new SearchPage(_found ?? [], Before),
+        CommandKind.Search or CommandKind.Pinned => new SearchPage(_found ?? [], Before),
         CommandKind.Members => _people ?? [],
         CommandKind.Attach or CommandKind.File => Url,
         CommandKind.Rooms => _rooms ?? [],

@@ -30,6 +30,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private readonly Dictionary<string, RoomMember> _members = new(StringComparer.Ordinal);
     private readonly HashSet<string> _banned = new(StringComparer.Ordinal);
     private readonly HashSet<string> _invited = new(StringComparer.Ordinal);
+    private PinnedMessages _pinned = PinnedMessages.None;
     private string? _createdBy;
     private bool _isOwned;
     private bool _isClosed;
@@ -41,6 +42,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     public long ReadsFrom(string user) => RoomAccess.FirstOf(_kind, JoinedSeq(user));
 
     bool IRoomRules.IsClosed => _isClosed;
+
+    IRoomState? IRoomRules.StateFor(string user) => _pinned.Seqs.IsEmpty ? null : _pinned;
 
     RoomDecision IRoomRules.Decide(RoomCommand command, long nowUnixMs) => Decide(command);
 
@@ -80,12 +83,14 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             case ManagedEvent managed:
                 return Apply(managed);
             default:
+                _pinned = _pinned.After(happened);
                 return []; // A message changes nobody's membership.
         }
     }
 
     public RoomSnapshot Save(IReadOnlyList<ClientCommands> clients) => new(_createdBy, [.. _members.Values.OrderBy(m => m.Since)], clients)
     {
+        State = _pinned.Seqs.IsEmpty ? null : _pinned,
         Charter = new RoomCharter(_isOwned, _isClosed, [.. _banned.Order(StringComparer.Ordinal)], [.. _invited.Order(StringComparer.Ordinal)]),
     };
 
@@ -94,6 +99,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     {
         (_createdBy, _isOwned, _isClosed) = (snapshot.CreatedBy, snapshot.Charter.IsOwned, snapshot.Charter.IsClosed);
         foreach (var member in snapshot.Members) _members[member.User] = member;
+        _pinned = snapshot.State as PinnedMessages ?? PinnedMessages.None;
         _banned.UnionWith(snapshot.Charter.Banned);
         _invited.UnionWith(snapshot.Charter.Invited);
     }
@@ -175,6 +181,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 if (changed.Apply(message, 0) == message) return default;
                 var same = message.Reactions.FirstOrDefault(r => r.Emoji == react.Emoji);
                 return !react.IsOff && (same is null ? message.Reactions.Count >= ReactionsMax : same.Users.Count >= ReactingMax) ? RoomRefusal.TooManyReactions : changed;
+            case PinCommand pin:
+                return pin.Decide(_kind, own.Role, _pinned);
             default:
                 return RoomRefusal.NotAllowed;
         }

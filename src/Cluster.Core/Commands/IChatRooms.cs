@@ -1,3 +1,7 @@
+using ActorCluster.Chat;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
+
 namespace ActorCluster.ChatRooms;
 
 /// <summary>The chat rooms of the cluster, wherever they live. Thread-safe.</summary>
@@ -108,4 +112,31 @@ public interface IChatRooms
     /// <summary>Whether the user is a member.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<bool> IsMemberAsync(string room, string user, CancellationToken cancel = default);
+
+    /// <summary>Pins a message. A room keeps its 50 newest pins, and a deleted message is unpinned.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="user">A moderator or owner; in a direct conversation, either user.</param>
+    /// <param name="seq">The message's sequence number.</param>
+    /// <param name="cancel">Stops the wait; the command may still take effect.</param>
+    /// <returns>The sequence number of the change, or 0 if nothing changed; rejected if there is no such message or the user may not.</returns>
+    /// <exception cref="ChatRoomException">There was no answer, or a member of the cluster runs a release without pins.</exception>
+    /// <exception cref="ArgumentException">A name is invalid.</exception>
+    Task<RoomReply> PinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
+        Calls.CommandAsync(Calls.KeyOf(room), new PinCommand(ChatNames.User(user), seq), once: null, cancel);
+
+    /// <summary>Unpins a message.</summary>
+    /// <inheritdoc cref="PinMessageAsync" path="/*[not(self::summary)]" />
+    Task<RoomReply> UnpinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
+        Calls.CommandAsync(Calls.KeyOf(room), new PinCommand(ChatNames.User(user), seq, IsOff: true), once: null, cancel);
+
+    /// <summary>The pinned messages of a room as they read now, the newest message first.</summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    async Task<IReadOnlyList<RoomEntry>> PinnedMessagesAsync(string room, CancellationToken cancel = default)
+    {
+        var page = await Calls.SendAsync("", new PinnedMessagesRequest(Calls.KeyOf(room)), cancel).ConfigureAwait(false);
+        return [.. page.Found.Select(found => RoomEntry.From(found.Item))];
+    }
+
+    /// <summary>Members that are added after a release need a default body, so that applications' own implementations still compile.</summary>
+    private TrustedCalls Calls => (this as ChatRoomClient)?.Calls ?? throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 }

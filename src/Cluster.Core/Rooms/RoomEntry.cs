@@ -28,6 +28,9 @@ public enum RoomEntryKind
 
     /// <summary>The user did what <see cref="RoomEntry.Act"/> says.</summary>
     Did,
+
+    /// <summary>The user pinned the message <see cref="RoomEntry.Of"/>, or with <see cref="RoomEntry.IsOff"/> unpinned it.</summary>
+    Pinned,
 }
 
 /// <summary>Something that happened in a room.</summary>
@@ -41,7 +44,7 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
     /// <summary>Sequence of the message that was changed, or that this one answers; 0 for none.</summary>
     public long Of { get; init; }
 
-    /// <summary>A message whose text is gone, or a reaction that was taken back.</summary>
+    /// <summary>A message that was deleted, or a reaction or pin that was taken back.</summary>
     public bool IsOff { get; init; }
 
     /// <summary>With <see cref="RoomEntryKind.Did"/>.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
@@ -24,6 +25,10 @@ internal static class CommandBindings
         ["edit"] = new RoomBinding(To.ChatRoom, (user, f) => new EditCommand(user, f.Fields.Seq, f.Text!), SeqAndText),
         ["delete"] = new RoomBinding(To.ChatRoom, (user, f) => new DeleteCommand(user, f.Fields.Seq), Seq),
         ["react"] = new RoomBinding(To.ChatRoom, (user, f) => new ReactCommand(user, f.Fields.Seq, f.Text!, f.Fields.IsOff), SeqAndText),
+        ["pinMessage"] = new RoomBinding(To.ChatRoom, (user, f) => new PinCommand(user, f.Fields.Seq), Seq),
+        ["unpinMessage"] = new RoomBinding(To.ChatRoom, (user, f) => new PinCommand(user, f.Fields.Seq, IsOff: true), Seq),
+        ["pinnedMessages"] = new QueryBinding<MessagePage>(To.ChatRoom, (room, f) => new PinnedMessagesRequest(room!, f.Fields.Before), RoomFrames.WritePage)
+        { IsPage = true },
         ["do"] = new RoomBinding(To.Room, Act, f => f.Conference is null && f.Fields.Act is null ? $"an act: {RoomFields.Acts}" : null),
         ["read"] = new QueryBinding<Nothing>(To.Room, (room, f) => new ReadUpToRequest(room!, f.Fields.Seq), lacks: Seq),
         ["typing"] = new(To.ChatRoom),

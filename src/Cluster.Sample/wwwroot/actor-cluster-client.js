@@ -113,6 +113,11 @@ export class ClusterClient {
   /** {seq} of the change, 0 where it was so already. off: takes the emoji back. */
   react(room, seq, emoji, { off = false } = {}) { return this.#run('react', room, { seq, text: emoji, ...(off && { off }) }); }
 
+  /** Pins a message; for moderators and owners, and for both users of a direct conversation. */
+  pinMessage(room, seq) { return this.#run('pinMessage', room, { seq }); }
+
+  unpinMessage(room, seq) { return this.#run('unpinMessage', room, { seq }); }
+
   /** {seq} of the change, 0 where it was so already: invite, remove, ban … whom, or title, topic with a text, or close, open. */
   do(room, act, { whom, text } = {}) { return this.#run('do', room, { act, ...given({ whom, text }) }); }
 
@@ -130,6 +135,9 @@ export class ClusterClient {
 
   /** {found: [{room, item}], before}: messages with a text, the newest first; in one room, where `before` goes on, or in the user's own. */
   search(text, { room = '', before, limit = 20 } = {}) { return this.#run('search', room, { text, limit, ...given({ before }) }); }
+
+  /** {found: [{room, item}], before}: the pinned messages, the newest message first. */
+  pinnedMessages(room, { before } = {}) { return this.#run('pinnedMessages', room, given({ before })); }
 
   /** {members: [{user, role}]}: by name, from the one after `behind`. */
   members(room, { behind, limit = 500 } = {}) { return this.#run('members', room, { ...given({ behind }), limit }); }

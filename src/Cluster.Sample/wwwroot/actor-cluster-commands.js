@@ -4,7 +4,7 @@
 import { addressOf, fieldOf, itemOf, roomOf } from './actor-cluster-rooms.js';
 
 /** These take effect once and in order; all others are simply asked again. */
-const ORDERED = new Set(['create', 'join', 'leave', 'say', 'edit', 'delete', 'react', 'do', 'schedule']);
+const ORDERED = new Set(['create', 'join', 'leave', 'say', 'edit', 'delete', 'react', 'pinMessage', 'unpinMessage', 'do', 'schedule']);
 const ROOMLESS = new Set(['presence', 'rooms', 'status', 'watch', 'ping']);
 const isOrdered = command => ORDERED.has(command.kind);
 const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (kind === 'search' && room === ''); // All of one's own are looked through.
@@ -181,6 +181,7 @@ export function answerOf({ kind }, frame) {
     case 'create':
     case 'join': return { seq, members: frame.members ?? 0, head: frame.head ?? seq, after: frame.after ?? seq };
     case 'history': return { items: (frame.items ?? []).map(itemOf), head: frame.head ?? 0, begins: frame.begins ?? 0, stale: frame.stale === true };
+    case 'pinnedMessages':
     case 'search': return { found: (frame.found ?? []).map(entry => ({ room: roomOf(entry), item: itemOf(entry.item) })), before: frame.before ?? 0 };
     case 'members': return { members: frame.members ?? [] };
     case 'attach':

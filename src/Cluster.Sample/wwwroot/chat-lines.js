@@ -119,11 +119,11 @@ function deedsOf(item, me, role, deeds) {
   return all;
 }
 
-function noteOf({ kind, user, act, whom, text, joined, left, members }) {
+function noteOf({ kind, user, act, whom, text, joined, left, members, off }) {
   const note = element('span', '', 'note');
   if (kind === 'digest') note.textContent = `${joined} joined, ${left} left; ${members} members`;
   else if (act === 'remove' && whom === user) note.append(apart(user), ' declined the invitation');
-  else note.append(apart(user), ` ${{ created: 'made the room', joined: 'joined', left: 'left' }[kind] ?? ACTS[act] ?? 'changed something'}`);
+  else note.append(apart(user), ` ${{ created: 'made the room', joined: 'joined', left: 'left', pinned: off ? 'unpinned a message' : 'pinned a message' }[kind] ?? ACTS[act] ?? 'changed something'}`);
   if (whom && whom !== user) note.append(' ', apart(whom));
   if (text) note.append(' ', apart(`“${text}”`));
   return note;

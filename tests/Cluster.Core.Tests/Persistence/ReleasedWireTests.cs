@@ -1,3 +1,4 @@
+using ActorCluster.Chat;
 using ActorCluster.Conferences;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
@@ -9,6 +10,7 @@ namespace ActorCluster.Tests.Persistence;
 public sealed class ReleasedWireTests
 {
     private static readonly WireType[] s_types = [.. RoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types];
+    private static readonly string[] s_addedSince = ["room.pinned.v1 0a03616e6e1805880107900101"];
 
     /// <summary>Manifest and bytes of each of <see cref="WireSamples.Of54aa57a"/>, as that commit wrote them.</summary>
     private static string[] Recorded => File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "wire.txt"));
@@ -28,11 +30,24 @@ public sealed class ReleasedWireTests
 
     [Fact]
     public void Every_manifest_of_rooms_presence_and_media_is_recorded() =>
-        Assert.Empty(s_types.SelectMany(type => type.Manifests).Except(Recorded.Select(line => line.Split(' ')[0])));
+        Assert.Empty(s_types.SelectMany(type => type.Manifests).Except(Recorded.Concat(s_addedSince).Select(line => line.Split(' ')[0])));
+
+    [Fact]
+    public void What_was_added_since_keeps_its_bytes() =>
+        Assert.Equal(s_addedSince, [Written(new StoredEvent(new PinnedEvent("ann", 7, IsOff: true), 5, default, null))]);
+
+    [Fact]
+    public void An_event_without_a_codec_is_not_stored() =>
+        Assert.Throws<InvalidOperationException>(() => Written(new StoredEvent(new Unregistered(), 5, default, null)));
 
     private static string Written(object value)
     {
         var type = s_types.Single(type => type.Type == value.GetType());
         return $"{type.ManifestOf(value)} {Convert.ToHexStringLower(type.Write(value))}";
+    }
+
+    private sealed record Unregistered() : RoomEvent("ann")
+    {
+        public override string Kind => "unregistered";
     }
 }

@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
+using Google.Protobuf;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Chat.PinCodec>]
+
+namespace ActorCluster.Chat;
+
+/// <summary>Pins a message, or unpins it. Moderators and owners may, and in a direct conversation both users.</summary>
+internal sealed record PinCommand(string User, long Of, bool IsOff = false) : ChangeCommand(User, Of)
+{
+    public override uint Mark => MarkOf(IsOff ? "unpin" : "pin", number: Of);
+
+    /// <summary>For a message that exists and that the user may read.</summary>
+    public RoomDecision Decide(RoomKind kind, RoomRole role, PinnedMessages pinned) =>
+        role < RoomRole.Moderator && kind != RoomKind.Direct && !IsAdmin ? RoomRefusal.NotAllowed
+        : pinned.Seqs.Contains(Of) == IsOff ? new PinnedEvent(User, Of, IsOff)
+        : default(RoomDecision);
+}
+
+/// <summary>The user pinned a message, or unpinned it.</summary>
+internal sealed record PinnedEvent(string User, long Of, bool IsOff) : RoomEvent(User)
+{
+    public override string Kind => "pinned";
+
+    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Pinned, Of = Of, IsOff = IsOff };
+}
+
+/// <summary>The sequence numbers of a room's pinned messages, in the order in which they were pinned.</summary>
+internal sealed record PinnedMessages(ImmutableArray<long> Seqs) : IRoomState
+{
+    /// <summary>One more replaces the oldest pin. A rejection would be a dead end once retention has removed pinned messages.</summary>
+    public const int Max = 50;
+
+    public static readonly PinnedMessages None = new([]);
+
+    public PinnedMessages After(RoomEvent happened) => happened switch
+    {
+        PinnedEvent { IsOff: false } pinned => new([.. Seqs.TakeLast(Max - 1), pinned.Of]),
+        PinnedEvent unpinned => new(Seqs.Remove(unpinned.Of)),
+        DeletedEvent deleted when Seqs.Contains(deleted.Of) => new(Seqs.Remove(deleted.Of)),
+        _ => this,
+    };
+}
+
+internal sealed class PinCodec : IRoomCodec
+{
+    public const string Capability = "actorcluster:pins";
+
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<PinCommand>(10, "Pin", pin => new() { Of = pin.Of, Off = pin.IsOff }, wire => new(wire.User, wire.Of, wire.Off), Capability);
+        codecs.Event<PinnedEvent>("room.pinned.v1", pinned => new() { Of = pinned.Of, Off = pinned.IsOff }, wire => new(wire.User, wire.Of, wire.Off));
+        codecs.State("room.pins.v1", Write, Read);
+    }
+
+    /// <summary>One varint for each pin.</summary>
+    private static ByteString Write(PinnedMessages pinned)
+    {
+        using var bytes = new MemoryStream();
+        using var output = new CodedOutputStream(bytes);
+        foreach (var seq in pinned.Seqs) output.WriteInt64(seq);
+        output.Flush();
+        return ByteString.CopyFrom(bytes.ToArray());
+    }
+
+    private static PinnedMessages Read(ByteString bytes)
+    {
+        using var input = new CodedInputStream(bytes.ToByteArray());
+        var seqs = ImmutableArray.CreateBuilder<long>();
+        while (!input.IsAtEnd) seqs.Add(input.ReadInt64());
+        return new PinnedMessages(seqs.ToImmutable());
+    }
+}

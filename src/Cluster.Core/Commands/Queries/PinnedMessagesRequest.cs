@@ -1,0 +1,27 @@
+using ActorCluster.Chat;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>The pinned messages of a room that the caller may read and that are still kept, the newest message first.</summary>
+/// <param name="Room">The room's key.</param>
+/// <param name="Before">Only messages before this sequence number; 0 for all.</param>
+internal sealed record PinnedMessagesRequest(string Room, long Before = 0) : Request<MessagePage>(Room)
+{
+    public override async Task<Result<MessagePage>> HandleAsync(RequestContext context)
+    {
+        var room = Room!;
+        var standing = await context.Host.StandingAsync(room, context.Caller.User, withState: true).ConfigureAwait(false);
+        var (access, denied) = AccessRequest.Of(context.Caller, room, standing);
+        if (denied is not null) return denied;
+
+        var pinned = standing.State as PinnedMessages ?? PinnedMessages.None;
+        var found = new List<(string Room, RoomItem Item)>();
+        foreach (var seq in pinned.Seqs.Where(seq => access.Covers(seq) && (Before == 0 || seq < Before)).OrderDescending())
+        {
+            if (await context.Host.ReadAsync(room, seq - 1, 1).ConfigureAwait(false) is not { } items) return Rejections.DatabaseUnavailable();
+            if (items is [{ Event: SaidEvent { IsDeleted: false } } item] && item.Seq == seq) found.Add((room, item));
+        }
+        return Result.Of(new MessagePage(found));
+    }
+}
