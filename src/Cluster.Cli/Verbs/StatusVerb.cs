@@ -36,7 +36,7 @@ internal static class StatusVerb
             ["store"] = StoreLocation.Describe(store.Address),
             ["members"] = members,
             ["controllers"] = controllers,
-            ["leases"] = await store.RowsAsync("owner, count(*) AS held", LeaseTable.Name, $"WHERE until > {store.Address.NowMs} GROUP BY owner ORDER BY owner").ConfigureAwait(false),
+            ["leases"] = await store.RowsAsync("owner, count(*) AS held", LeaseTable.Name, $"WHERE until > {store.Address.Sql.NowMs} GROUP BY owner ORDER BY owner").ConfigureAwait(false),
             ["findings"] = CheckVerb.Listed(await store.FindingsAsync().ConfigureAwait(false)),
         };
         output.Show(status, people =>

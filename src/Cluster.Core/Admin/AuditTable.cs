@@ -21,7 +21,7 @@ internal sealed class AuditTable(StoreAddress store, StoreSession db)
     public Task WriteAsync(Guid id, string who, string node, string what, string outcome) => db.RunAllAsync(
     [
         new(
-            $"INSERT INTO {_table} VALUES(@id, {store.NowMs}, @who, @node, @what, @outcome) ON CONFLICT (id) DO UPDATE SET outcome = excluded.outcome",
+            $"INSERT INTO {_table} VALUES(@id, {store.Sql.NowMs}, @who, @node, @what, @outcome) ON CONFLICT (id) DO UPDATE SET outcome = excluded.outcome",
             ("id", $"{id}"), ("who", OneLine.Of(who)), ("node", node), ("what", OneLine.Of(what)), ("outcome", OneLine.Of(outcome))),
         new($"DELETE FROM {_table} WHERE at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {Kept})"),
     ]);

@@ -24,7 +24,7 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
     public async Task<JsonObject> RoomsAsync()
     {
         var homes = await new HomeTable(node.Store, db, HomeTable.Shard).ReadAsync().ConfigureAwait(false);
-        var (limit, at) = (_node.Length > 0 ? LookedAtMax : most + 1, node.Store.IsPostgres ? "strpos" : "instr");
+        var (limit, at) = (_node.Length > 0 ? LookedAtMax : most + 1, node.Store.Sql.Position);
         var read = await db.ReadAsync(
             row => (Id: row.GetString(0), Members: row.GetInt64(1), Shard: ChatRoomRegion.ShardOf(RoomJournal.RoomOf(row.GetString(0)))),
             $"""

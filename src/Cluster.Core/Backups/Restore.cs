@@ -91,7 +91,7 @@ internal static class Restore
         var store = target.Address;
         await target.Db.RunAsync($"UPDATE {store.Table("ac_life")} SET state = 'Out', why = 'the store was restored' WHERE state <> 'Out'").ConfigureAwait(false);
         // Tokens that were given since the backup are known outside, also those after an earlier restore. None runs ahead of the clock.
-        var token = $"{(store.IsPostgres ? "greatest" : "max")}(token + {TokensAheadMin}, {store.NowMs})";
+        var token = $"{store.Sql.Greatest}(token + {TokensAheadMin}, {store.Sql.NowMs})";
         await target.Db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '', life = 0, wanted = '', token = {token}").ConfigureAwait(false);
         var tables = await target.TablesAsync().ConfigureAwait(false);
         // This copy is intended.

@@ -47,7 +47,7 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
 
     public async Task QueueAsync()
     {
-        var now = DateTimeOffset.FromUnixTimeMilliseconds(await line.ReadAsync(db => db.CountAsync($"SELECT {line.Store.NowMs}")).ConfigureAwait(false));
+        var now = DateTimeOffset.FromUnixTimeMilliseconds(await line.ReadAsync(db => db.CountAsync($"SELECT {line.Store.Sql.NowMs}")).ConfigureAwait(false));
         var rows = (await line.ReadAsync(db => db.ReadAsync(
             row => ((row.GetString(0), row.GetString(1)), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(2))),
             $"SELECT name, calendar, up_to FROM {_table}")).ConfigureAwait(false)).ToDictionary();

@@ -26,12 +26,12 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     private readonly string _jobs = store.Table(JobSchema.Jobs);
     private readonly string _members = $"(SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')";
 
-    private string Due => $"FROM {_jobs} WHERE state = 'Queued' AND since <= {store.NowMs} AND {store.Among("kind", "kinds")} ORDER BY since";
+    private string Due => $"FROM {_jobs} WHERE state = 'Queued' AND since <= {store.Sql.NowMs} AND {store.Sql.Among("kind", "kinds")} ORDER BY since";
 
     public Task AddAsync(IEnumerable<NewJob> jobs) => db.RunAllAsync(jobs.Select(job => new StoreStatement(
         $"""
         INSERT INTO {_jobs}(id, kind, state, since, due, trace, input)
-        VALUES(@id, @kind, 'Queued', {store.NowMs}, coalesce(nullif(@due, 0), {store.NowMs}), @trace, @input) ON CONFLICT DO NOTHING
+        VALUES(@id, @kind, 'Queued', {store.Sql.NowMs}, coalesce(nullif(@due, 0), {store.Sql.NowMs}), @trace, @input) ON CONFLICT DO NOTHING
         """,
         ("id", $"{job.Id}"), ("kind", job.Kind), ("due", job.DueAt?.ToUnixTimeMilliseconds() ?? 0), ("trace", job.Trace), ("input", job.Input))));
 
@@ -40,17 +40,17 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
         (await db.ReadAsync(_ => true, $"SELECT 1 FROM {_jobs} WHERE state >= 'Queued' ORDER BY state LIMIT 1").ConfigureAwait(false)).Count > 0; // The others sort before these.
 
     public async Task<bool> IsAnyDueAsync(IEnumerable<string> kinds) =>
-        (await db.ReadAsync(_ => true, $"SELECT 1 {Due} LIMIT 1", ("kinds", store.List(kinds))).ConfigureAwait(false)).Count > 0;
+        (await db.ReadAsync(_ => true, $"SELECT 1 {Due} LIMIT 1", ("kinds", store.Sql.List(kinds))).ConfigureAwait(false)).Count > 0;
 
     /// <summary>The oldest that are due; none for a life that is out.</summary>
     public Task<List<TakenJob>> TakeAsync(Life life, IEnumerable<string> kinds, int most) => db.ReadAsync(
         row => new TakenJob(
             row.GetString(1), new JobRun(Guid.Parse(row.GetString(0)), row.GetString(2)) { Attempt = row.GetInt32(3), DueAt = At(row, 4) }, row.GetInt32(5), row.GetString(6)),
         $"""
-        UPDATE {_jobs} SET state = 'Running', since = {store.NowMs}, life = @life, node = @node, attempt = attempt + 1, progress = 0
+        UPDATE {_jobs} SET state = 'Running', since = {store.Sql.NowMs}, life = @life, node = @node, attempt = attempt + 1, progress = 0
         WHERE {Free($"SELECT id {Due} LIMIT {most}")} AND @life IN {_members} RETURNING id, kind, input, attempt, due, failures, trace
         """,
-        ("life", life.Id), ("node", life.Name), ("kinds", store.List(kinds)));
+        ("life", life.Id), ("node", life.Name), ("kinds", store.Sql.List(kinds)));
 
     public Task EndAsync(long life, IEnumerable<(Guid Id, int Attempt, JobEnd End)> ended) => db.RunAllAsync(ended.Select(job => new StoreStatement(
         $"UPDATE {_jobs} SET state = @state, since = {Since(job.End)}, said = @said, failures = failures + @failed, progress = @progress WHERE {OfAttempt}",
@@ -68,19 +68,19 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     public Task<int> FreeLostAsync() => db.RunAsync($"""
         UPDATE {_jobs} SET losses = losses + 1, said = 'Its node was lost, ' || (losses + 1) || ' of {LossesMax} times.',
             state = CASE WHEN losses + 1 < {LossesMax} THEN 'Queued' ELSE 'Failed' END,
-            since = CASE WHEN losses < 2 THEN due ELSE {store.NowMs} + {(store.IsPostgres ? $"floor(random() * {LotMsMax})" : $"abs(random() % {LotMsMax})")} END
+            since = CASE WHEN losses < 2 THEN due ELSE {store.Sql.NowMs} + {store.Sql.RandomBelow(LotMsMax)} END
         WHERE {Free($"SELECT id FROM {_jobs} WHERE state = 'Running' AND life NOT IN {_members}")}
         """);
 
     public async Task<bool> CancelAsync(Guid id) => await db.RunAsync(
-        $"UPDATE {_jobs} SET state = 'Cancelled', since = {store.NowMs} WHERE id = @id AND state IN ('Queued', 'Running')", ("id", $"{id}")).ConfigureAwait(false) > 0;
+        $"UPDATE {_jobs} SET state = 'Cancelled', since = {store.Sql.NowMs} WHERE id = @id AND state IN ('Queued', 'Running')", ("id", $"{id}")).ConfigureAwait(false) > 0;
 
     /// <summary>Some of those that wait; returns how many.</summary>
     public Task<int> CancelAsync(string kind, int most) => db.RunAsync(
-        $"UPDATE {_jobs} SET state = 'Cancelled', since = {store.NowMs} WHERE {Free($"SELECT id FROM {_jobs} WHERE state = 'Queued' AND kind = @kind LIMIT {most}")}", ("kind", kind));
+        $"UPDATE {_jobs} SET state = 'Cancelled', since = {store.Sql.NowMs} WHERE {Free($"SELECT id FROM {_jobs} WHERE state = 'Queued' AND kind = @kind LIMIT {most}")}", ("kind", kind));
 
     public async Task<bool> RetryAsync(Guid id) => await db.RunAsync(
-        $"UPDATE {_jobs} SET state = 'Queued', since = {store.NowMs}, failures = 0, losses = 0 WHERE id = @id AND state IN ('Failed', 'Cancelled')",
+        $"UPDATE {_jobs} SET state = 'Queued', since = {store.Sql.NowMs}, failures = 0, losses = 0 WHERE id = @id AND state IN ('Failed', 'Cancelled')",
         ("id", $"{id}")).ConfigureAwait(false) > 0;
 
     public async Task<Job?> FindAsync(Guid id) =>
@@ -97,9 +97,9 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
         $"DELETE FROM {_jobs} WHERE state || '' = '{state}' AND id IN (SELECT id FROM {_jobs} WHERE state = '{state}' ORDER BY since DESC LIMIT {most} OFFSET {keep})");
 
     /// <summary>Of those ids, the ones that no other node is changing.</summary>
-    private string Free(string ids) => store.IsPostgres ? $"id = ANY(ARRAY({ids} FOR UPDATE SKIP LOCKED))" : $"id IN ({ids})";
+    private string Free(string ids) => store.Sql.AmongUnlocked("id", ids);
 
-    private string Since(JobEnd end) => end == JobEnd.GivenBack ? "due" : $"{store.NowMs} + {(long)end.Pause.TotalMilliseconds}";
+    private string Since(JobEnd end) => end == JobEnd.GivenBack ? "due" : $"{store.Sql.NowMs} + {(long)end.Pause.TotalMilliseconds}";
 
     private static Job Read(DbDataReader row)
     {

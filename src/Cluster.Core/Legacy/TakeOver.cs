@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Diagnostics;
 using System.Globalization;
+using ActorCluster.Commands;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
@@ -172,7 +173,7 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
     /// <summary>By what the database counts, not by what was counted on the way.</summary>
     private async Task CompareAsync(FormerStore former, StoreSession db, long entities, long events)
     {
-        var bytewise = store.IsPostgres ? " COLLATE \"C\"" : "";
+        var bytewise = store.Sql.Bytewise;
         var found = await db.ReadAsync(
             row => (There: row.GetInt64(0), Here: row.GetInt64(1), Events: row.GetInt64(2), Snapshots: row.GetInt64(3), Others: row.GetInt64(4)),
             $"""

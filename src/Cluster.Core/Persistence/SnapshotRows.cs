@@ -1,3 +1,4 @@
+using ActorCluster.Backups;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Persistence;
@@ -30,7 +31,7 @@ internal sealed class SnapshotRows(StoreAddress store)
             INSERT INTO {_table}{Columns} SELECT {Values}
             WHERE EXISTS (
                 SELECT 1 FROM {store.Table(JournalSchema.Journal)} WHERE persistence_id = @id AND sequence_number = @seq
-                {(store.IsPostgres ? "FOR KEY SHARE" : "")})
+                {store.Sql.ForKeyShare})
             {Again}
             """,
             ValuesOf(id, seq, at, content)),

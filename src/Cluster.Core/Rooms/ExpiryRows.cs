@@ -14,7 +14,7 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
 
     /// <summary>By the database's clock.</summary>
     public async Task<long> NowAsync() =>
-        (await reader.ReadAsync(new($"SELECT {store.NowMs}"), row =>
+        (await reader.ReadAsync(new($"SELECT {store.Sql.NowMs}"), row =>
             DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)).UtcTicks).ConfigureAwait(false))[0];
 
     /// <summary>The next persistence ids, each with its oldest event that is not blanked. Steps through the index, so long histories cost nothing.</summary>

@@ -33,7 +33,7 @@ internal sealed class FileStore(StoreAddress store, Func<long>? oldest = null) :
     private readonly string _files = store.Table(Files);
     private readonly string _pieces = store.Table(Pieces);
     private readonly string _journal = store.Table(JournalSchema.Journal);
-    private readonly string _kept = store.IsPostgres ? "NOT j.deleted" : "j.deleted = 0";
+    private readonly string _kept = store.Sql.IsFalse("j.deleted");
     private Timer? _clock;
 
     /// <summary>Statements that make what is missing and leave what is there.</summary>
@@ -46,7 +46,7 @@ internal sealed class FileStore(StoreAddress store, Func<long>? oldest = null) :
         """,
         $"CREATE INDEX IF NOT EXISTS {Files}_message ON {store.Table(Files)}(room, message)",
         $"CREATE INDEX IF NOT EXISTS {Files}_waiting ON {store.Table(Files)}(user_name) WHERE message <= 0",
-        $"CREATE TABLE IF NOT EXISTS {store.Table(Pieces)}(file TEXT NOT NULL, part INTEGER NOT NULL, data {(store.IsPostgres ? "BYTEA" : "BLOB")} NOT NULL, PRIMARY KEY(file, part))",
+        $"CREATE TABLE IF NOT EXISTS {store.Table(Pieces)}(file TEXT NOT NULL, part INTEGER NOT NULL, data {store.Sql.BlobType} NOT NULL, PRIMARY KEY(file, part))",
     ];
 
     public async Task<bool> BeginAsync(RoomFile file, string room, string user)

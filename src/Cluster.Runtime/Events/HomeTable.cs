@@ -1,3 +1,4 @@
+using ActorCluster.Membership;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Events;
@@ -25,7 +26,7 @@ internal sealed class HomeTable(StoreAddress store, StoreSession db, string kind
     /// <summary>Nothing changes for what is in that life already.</summary>
     public Task WriteAsync(params IEnumerable<Home> homes) => db.RunAllAsync(homes.Select(home => new StoreStatement(
         $"""
-        INSERT INTO {_table} AS home VALUES(@kind, @name, @node, @life, @why, '', {store.NowMs}) ON CONFLICT (kind, name)
+        INSERT INTO {_table} AS home VALUES(@kind, @name, @node, @life, @why, '', {store.Sql.NowMs}) ON CONFLICT (kind, name)
         DO UPDATE SET former = home.node, node = excluded.node, life = excluded.life, why = excluded.why, since = excluded.since WHERE home.life <> excluded.life
         """,
         ("kind", kind), ("name", home.Name), ("node", home.Node), ("life", home.Life), ("why", home.Why))));

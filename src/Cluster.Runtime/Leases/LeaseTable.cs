@@ -16,10 +16,10 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
     private readonly long _life = Life.NewId();
     private readonly StoreLine _line = new(store);
     private readonly string _rows = store.Table(Name);
-    private readonly string _now = store.NowMs;
+    private readonly string _now = store.Sql.NowMs;
     private readonly string _asked = $"""
         WITH asked(lease, holder, lasts, doubt) AS (
-            SELECT value->>0, value->>1, CAST(value->>2 AS BIGINT), CAST(value->>3 AS BIGINT) FROM {(store.IsPostgres ? "json_array_elements(CAST(@asked AS json))" : "json_each(@asked)")})
+            SELECT value->>0, value->>1, CAST(value->>2 AS BIGINT), CAST(value->>3 AS BIGINT) FROM {store.Sql.JsonElements("asked")})
         """;
 
     /// <summary>The lock's session may end without a word to this process. A lock that is free while its life still writes must prove nothing later.</summary>

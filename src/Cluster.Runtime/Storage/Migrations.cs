@@ -37,7 +37,7 @@ internal static partial class Migrations
         foreach (var migration in missing)
         {
             foreach (var statement in migration.Statements(store)) await RunAsync(db, store, statement).ConfigureAwait(false);
-            await db.RunAsync($"INSERT INTO {table} VALUES(@feature, @number, {store.NowMs})", ("feature", migration.Feature), ("number", migration.Number))
+            await db.RunAsync($"INSERT INTO {table} VALUES(@feature, @number, {store.Sql.NowMs})", ("feature", migration.Feature), ("number", migration.Number))
                 .ConfigureAwait(false);
         }
 
@@ -45,12 +45,11 @@ internal static partial class Migrations
     }
 
     /// <summary>Whether a table or an index of this name is there.</summary>
-    public static async Task<bool> ExistsAsync(StoreSession db, StoreAddress store, string name) => 0 < await (store.IsPostgres
-        ? db.CountAsync("SELECT count(to_regclass(@name))", ("name", store.Table(name)))
-        : db.CountAsync("SELECT count(*) FROM sqlite_master WHERE name = @name", ("name", name))).ConfigureAwait(false);
+    public static async Task<bool> ExistsAsync(StoreSession db, StoreAddress store, string name) =>
+        await db.CountAsync(store.Sql.CountNamed, ("name", store.Table(name))).ConfigureAwait(false) > 0;
 
     public static async Task<HashSet<string>> TablesAsync(StoreSession db, StoreAddress store) =>
-        [.. await db.ReadAsync(row => row.GetString(0), store.IsPostgres ? "SELECT tablename FROM pg_tables WHERE schemaname = @schema" : "SELECT name FROM sqlite_master WHERE type = 'table'", ("schema", store.Schema)).ConfigureAwait(false)];
+        [.. await db.ReadAsync(row => row.GetString(0), store.Sql.TableNames, ("schema", store.Schema)).ConfigureAwait(false)];
 
     public static async Task MakeSchemaAsync(StoreSession db, StoreAddress store)
     {

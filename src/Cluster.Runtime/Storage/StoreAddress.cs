@@ -17,17 +17,10 @@ internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, st
 
     public StoreHealth Health { get; } = new();
 
-    /// <summary>The store's own clock as SQL asks it, in milliseconds since 1970.</summary>
-    public string NowMs => IsPostgres ? "CAST(extract(epoch FROM statement_timestamp()) * 1000 AS BIGINT)" : "CAST(unixepoch('subsec') * 1000 AS BIGINT)";
-
-    /// <summary>The condition that a column has one of the texts of a <see cref="List"/>.</summary>
-    public string Among(string column, string parameter) => IsPostgres ? $"{column} = ANY(@{parameter})" : $"{column} IN (SELECT value FROM json_each(@{parameter}))";
-
-    /// <summary>Texts as one parameter.</summary>
-    public object List(IEnumerable<string> texts) => IsPostgres ? texts.ToArray() : new JsonArray([.. texts.Select(text => (JsonNode)text)]).ToJsonString();
+    public SqlDialect Sql => IsPostgres ? PostgresDialect.Instance : SqliteDialect.Instance;
 
     /// <summary>A table's name as SQL takes it.</summary>
-    public string Table(string name) => IsPostgres ? $"\"{Schema.Replace("\"", "\"\"", StringComparison.Ordinal)}\".{name}" : name;
+    public string Table(string name) => Sql.Table(Schema, name);
 
     /// <summary>Opens a session of one's own. The caller disposes it.</summary>
     public async Task<StoreSession> OpenAsync(SessionKind kind, SqliteOpenMode mode = SqliteOpenMode.ReadWriteCreate)

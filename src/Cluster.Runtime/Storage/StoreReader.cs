@@ -35,12 +35,8 @@ internal sealed class StoreReader(StoreAddress store, int? connectionsMax = null
 
     /// <summary>All rows.</summary>
     /// <exception cref="DbException">The store does not answer.</exception>
-    public Task<List<T>> ReadAsync<T>(StoreStatement statement, Func<DbDataReader, T> read) => RunAsync(statement, async reader =>
-    {
-        var rows = new List<T>();
-        while (await reader.ReadAsync().ConfigureAwait(false)) rows.Add(read(reader));
-        return rows;
-    });
+    public Task<List<T>> ReadAsync<T>(StoreStatement statement, Func<DbDataReader, T> read) =>
+        RunAsync(statement, reader => SqlRows.MapAsync(reader, read));
 
     private static async Task<T> ExecuteAsync<T>(DbCommand command, StoreStatement statement, Func<DbDataReader, Task<T>> read)
     {

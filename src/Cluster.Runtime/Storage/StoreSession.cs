@@ -1,4 +1,5 @@
 using System.Data.Common;
+using ActorCluster.Links;
 using Npgsql;
 
 namespace ActorCluster.Storage;
@@ -38,9 +39,7 @@ internal sealed class StoreSession(DbConnection connection, DbTransaction? trans
         UseAsync(Command(sql, values), async command =>
         {
             await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
-            var rows = new List<T>();
-            while (await reader.ReadAsync().ConfigureAwait(false)) rows.Add(read(reader));
-            return rows;
+            return await SqlRows.MapAsync(reader, read).ConfigureAwait(false);
         });
 
     /// <summary>The first value of the first row; null without a row.</summary>
@@ -69,7 +68,7 @@ internal sealed class StoreSession(DbConnection connection, DbTransaction? trans
             {
                 var command = batch.CreateBatchCommand();
                 command.CommandText = statement.Sql;
-                foreach (var (name, value) in statement.Values) command.Parameters.Add(new NpgsqlParameter(name, value));
+                SqlRows.Bind(command.Parameters, command.CreateParameter, statement.Values!);
                 batch.BatchCommands.Add(command);
             }
 
@@ -107,14 +106,7 @@ internal sealed class StoreSession(DbConnection connection, DbTransaction? trans
         command.CommandText = sql;
         command.Transaction = transaction;
         command.CommandTimeout = IsPostgres ? 0 : secondsMax;
-        foreach (var (name, value) in values)
-        {
-            var parameter = command.CreateParameter();
-            parameter.ParameterName = name;
-            parameter.Value = value ?? DBNull.Value;
-            command.Parameters.Add(parameter);
-        }
-
+        SqlRows.Bind(command.Parameters, command.CreateParameter, values);
         return command;
     }
 

@@ -11,11 +11,6 @@ internal readonly record struct StoreStatement(string Sql, params (string Name, 
     public void Fill(DbCommand command)
     {
         command.CommandText = Sql;
-        foreach (var (name, value) in Values)
-        {
-            var parameter = command.CreateParameter();
-            (parameter.ParameterName, parameter.Value) = (name, value);
-            command.Parameters.Add(parameter);
-        }
+        SqlRows.Bind(command.Parameters, command.CreateParameter, Values!);
     }
 }

@@ -44,7 +44,7 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
     /// <summary>Inside a transaction; returns what counts afterwards.</summary>
     public async Task<LiveSettings> ChangeAsync(Func<LiveSettings, LiveSettings> change)
     {
-        var before = await ReadAsync(store.IsPostgres ? "FOR UPDATE" : "").ConfigureAwait(false);
+        var before = await ReadAsync(store.Sql.ForUpdate).ConfigureAwait(false);
         var after = change(before);
         if (after == before) return after;
         await db.RunAsync(

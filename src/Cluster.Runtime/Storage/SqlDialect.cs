@@ -1,0 +1,57 @@
+namespace ActorCluster.Storage;
+
+/// <summary>Where the SQL of the two databases differs. Code asks which database it has only where a mechanism differs, such as a lock.</summary>
+internal abstract class SqlDialect
+{
+    /// <summary>The database's clock, in milliseconds since 1970.</summary>
+    public abstract string NowMs { get; }
+
+    public abstract string BlobType { get; }
+
+    public abstract string BigIntType { get; }
+
+    public abstract string BooleanType { get; }
+
+    /// <summary>The type and constraint of a primary key that the database numbers.</summary>
+    public abstract string IdentityKey { get; }
+
+    /// <summary>Locks the selected rows. SQLite needs no row locks: it has one writer at a time.</summary>
+    public abstract string ForUpdate { get; }
+
+    /// <summary>Keeps the selected rows from being deleted.</summary>
+    public abstract string ForKeyShare { get; }
+
+    /// <summary>Appended to a text column, it sorts by bytes.</summary>
+    public abstract string Bytewise { get; }
+
+    /// <summary>The function that returns the larger of two values.</summary>
+    public abstract string Greatest { get; }
+
+    /// <summary>The function that returns where its second text begins in its first, from 1.</summary>
+    public abstract string Position { get; }
+
+    /// <summary>Selects the names of all tables in <c>@schema</c>.</summary>
+    public abstract string TableNames { get; }
+
+    /// <summary>Counts the tables and indexes that are called <c>@name</c>, given as <see cref="Table"/> returns it.</summary>
+    public abstract string CountNamed { get; }
+
+    /// <summary>A table's name as SQL takes it.</summary>
+    public abstract string Table(string schema, string name);
+
+    public abstract string RandomBelow(long bound);
+
+    public abstract string IsFalse(string column);
+
+    /// <summary>The condition that a column is among a query's rows, passing over those that another transaction has locked.</summary>
+    public abstract string AmongUnlocked(string column, string query);
+
+    /// <summary>The condition that a column has one of the texts of a <see cref="List"/>.</summary>
+    public abstract string Among(string column, string parameter);
+
+    /// <summary>Texts as one parameter.</summary>
+    public abstract object List(IEnumerable<string> texts);
+
+    /// <summary>A table with a row for each element of a JSON array, in the column <c>value</c>.</summary>
+    public abstract string JsonElements(string parameter);
+}

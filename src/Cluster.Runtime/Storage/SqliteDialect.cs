@@ -1,0 +1,46 @@
+using System.Text.Json.Nodes;
+
+namespace ActorCluster.Storage;
+
+internal sealed class SqliteDialect : SqlDialect
+{
+    public static readonly SqliteDialect Instance = new();
+
+    public override string NowMs => "CAST(unixepoch('subsec') * 1000 AS BIGINT)";
+
+    public override string BlobType => "BLOB";
+
+    public override string BigIntType => "INTEGER";
+
+    public override string BooleanType => "INTEGER";
+
+    public override string IdentityKey => "INTEGER PRIMARY KEY";
+
+    public override string ForUpdate => "";
+
+    public override string ForKeyShare => "";
+
+    public override string Bytewise => "";
+
+    public override string Greatest => "max";
+
+    public override string Position => "instr";
+
+    public override string TableNames => "SELECT name FROM sqlite_master WHERE type = 'table'";
+
+    public override string CountNamed => "SELECT count(*) FROM sqlite_master WHERE name = @name";
+
+    public override string Table(string schema, string name) => name;
+
+    public override string RandomBelow(long bound) => $"abs(random() % {bound})";
+
+    public override string IsFalse(string column) => $"{column} = 0";
+
+    public override string AmongUnlocked(string column, string query) => $"{column} IN ({query})";
+
+    public override string Among(string column, string parameter) => $"{column} IN (SELECT value FROM json_each(@{parameter}))";
+
+    public override object List(IEnumerable<string> texts) => new JsonArray([.. texts.Select(text => (JsonNode)text)]).ToJsonString();
+
+    public override string JsonElements(string parameter) => $"json_each(@{parameter})";
+}
