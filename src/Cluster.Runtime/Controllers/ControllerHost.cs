@@ -20,6 +20,7 @@ internal sealed class ControllerHost : IAsyncDisposable
     private readonly ILogger _log;
     private readonly ImmutableArray<ControllerSeat> _seats;
     private readonly SemaphoreSlim _wake = new(0);
+    private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Task _loop;
     private volatile bool _isLeaving;
     private volatile bool _isToldToStop;
@@ -81,7 +82,7 @@ internal sealed class ControllerHost : IAsyncDisposable
         _isToldToStop = isToldToStop;
         _isLeaving = true;
         Wake();
-        await Task.WhenAny(_loop, Task.Delay(_times.SwitchWithin)).ConfigureAwait(false);
+        await Task.WhenAny(_left.Task, _loop, Task.Delay(_times.SwitchWithin)).ConfigureAwait(false);
     }
 
     /// <summary>Nothing runs any more when this returns.</summary>
@@ -102,7 +103,9 @@ internal sealed class ControllerHost : IAsyncDisposable
             try
             {
                 isDone = !await TurnAsync().ConfigureAwait(false);
-                if (isDone && _isLeaving && _seats.All(seat => seat.IsIdle)) return;
+
+                // It goes on reading, so that the proxies of singleton actors find the next host.
+                if (isDone && _isLeaving && _seats.All(seat => seat.IsIdle)) _left.TrySetResult();
             }
             catch (StoreUnavailableException)
             {

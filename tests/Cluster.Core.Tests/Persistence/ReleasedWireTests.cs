@@ -10,7 +10,9 @@ namespace ActorCluster.Tests.Persistence;
 public sealed class ReleasedWireTests
 {
     private static readonly WireType[] s_types = [.. RoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types];
-    private static readonly string[] s_addedSince = ["room.pinned.v1 0a03616e6e1805880107900101"];
+
+    /// <summary>Their bytes are held by the tests of their features until a release records them.</summary>
+    private static readonly string[] s_addedSince = ["room.pinned.v1"];
 
     /// <summary>Manifest and bytes of each of <see cref="WireSamples.Of54aa57a"/>, as that commit wrote them.</summary>
     private static string[] Recorded => File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "wire.txt"));
@@ -31,10 +33,6 @@ public sealed class ReleasedWireTests
     [Fact]
     public void Every_manifest_of_rooms_presence_and_media_is_recorded() =>
         Assert.Empty(s_types.SelectMany(type => type.Manifests).Except(Recorded.Concat(s_addedSince).Select(line => line.Split(' ')[0])));
-
-    [Fact]
-    public void What_was_added_since_keeps_its_bytes() =>
-        Assert.Equal(s_addedSince, [Written(new StoredEvent(new PinnedEvent("ann", 7, IsOff: true), 5, default, null))]);
 
     [Fact]
     public void An_event_without_a_codec_is_not_stored() =>

@@ -31,7 +31,7 @@ public sealed class FileTests(SharedNode shared) : IDisposable
         Assert.Equal(RoomFile.PieceBytes, shared.Node.Cluster.Files.PieceMax);
 
         var said = await ann.AskAsync(3, $"\"cmd\":\"say\",\"text\":\"\",\"files\":[\"{file["id"]}\"],{_room}");
-        Told(await ann.AskAsync(4, $"\"cmd\":\"say\",\"text\":\"\",\"files\":[\"{file["id"]}\"],{_room}"), "err", "NoSuchFile", "said once");
+        Told(await ann.AskAsync(4, $"\"cmd\":\"say\",\"text\":\"\",\"files\":[\"{file["id"]}\"],{_room}"), "err", "NoSuchFile", "attached once");
         await using var bob = await RawClient.GreetAsync(shared.Url, _bob);
         Told(await bob.AskAsync(1, $"\"cmd\":\"file\",\"file\":\"{file["id"]}\",{_room}"), "err", "NoSuchFile", "not for you");
         await bob.AskAsync(2, $"\"cmd\":\"join\",{_room}");

@@ -64,7 +64,7 @@ public class ConferenceTests(SharedNode shared)
 
     [Theory]
     [InlineData("""{"op":"cmd","id":1,"cmd":"do","conference":"x","act":"fly"}""", "BadCommand", "act is one of start, end, lock")]
-    [InlineData("""{"op":"cmd","id":1,"cmd":"do","room":"x","act":"lock"}""", "BadCommand", "do: act is one of invite, remove")]
+    [InlineData("""{"op":"cmd","id":1,"cmd":"do","room":"x","act":"lock"}""", "BadCommand", "do needs an act: one of invite, remove")]
     [InlineData("""{"op":"cmd","id":1,"cmd":"do","conference":"x","act":"send","media":["smell"]}""", "BadCommand", "media is a list of")]
     [InlineData("""{"op":"cmd","id":1,"cmd":"schedule","conference":"x","peopleMax":100000}""", "BadCommand", "1 to 1000 people")]
     [InlineData("""{"op":"cmd","id":1,"cmd":"schedule","conference":"x","expected":-5}""", "BadCommand", "people are expected")]

@@ -6,7 +6,7 @@ namespace ActorCluster.MultiNode.Tests.Nemesis;
 internal sealed record NemesisOptions
 {
     public const string Usage = "usage: ./test.sh --nemesis TIME (90s, 20m, 1h; at most 24h) [--nodes 2..30] [--seed S] [--users 2..64] [--pause MS] "
-        + "[--only KIND[,KIND]] [--scenario NAME [--runs R]] [--before SERVER.dll] [--set KEY=VALUE] [--keep] [--json]";
+        + "[--only KIND[,KIND]] [--scenario NAME [--runs R]] [--before SERVER.dll] [--existing-cluster akka|store] [--set KEY=VALUE] [--keep] [--json]";
 
     /// <summary>How long faults are injected, 10 s to 24 h; starting, healing and checking come on top.</summary>
     public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(60);
@@ -34,6 +34,9 @@ internal sealed record NemesisOptions
 
     /// <summary>The sample server of another release: among mixed faults every second node begins with it, before a rolling restart all do.</summary>
     public string? Before { get; init; }
+
+    /// <summary>Runs <see cref="Nodes.StockServer"/> with this downing in place of the sample; null for the sample.</summary>
+    public string? ExistingCluster { get; init; }
 
     /// <summary>Further arguments of each node.</summary>
     public IReadOnlyList<string> Settings { get; init; } = [];
@@ -68,6 +71,13 @@ internal sealed record NemesisOptions
                 "--scenario" => options with
                 {
                     Scenario = Scenarios.All.ContainsKey(Next()) ? arguments[i] : throw new FormatException($"--scenario is '{arguments[i]}'; give one of {string.Join(", ", Scenarios.All.Keys)}."),
+                },
+                "--existing-cluster" => options with
+                {
+                    ExistingCluster = Next() is "akka" or "store" ? arguments[i] : throw new FormatException("--existing-cluster takes akka or store."),
+
+                    // Kills and partitions. Nothing in a stock cluster replaces a member that has lost only the database.
+                    Only = options.Only.Count > 0 ? options.Only : ["kill", "isolate", "links-drop"],
                 },
                 "--inside" => options with { Inside = Next() },
                 var time when time.Length > 1 && char.IsAsciiDigit(time[0]) => options with { Time = TimeOf(time) },

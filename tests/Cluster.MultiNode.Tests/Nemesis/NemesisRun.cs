@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using ActorCluster.Commands;
 using ActorCluster.Demo;
 using ActorCluster.Demo.Checking;
 using ActorCluster.MultiNode.Tests.Nodes;
@@ -9,13 +10,16 @@ namespace ActorCluster.MultiNode.Tests.Nemesis;
 /// <summary>One run: nodes, store and users; faults one after another, each healed and overcome before the next; then the checkers.</summary>
 internal sealed class NemesisRun : IAsyncDisposable
 {
-    /// <summary>After a fault has healed, every command is answered within that time.</summary>
-    private static readonly TimeSpan RecoveryMax = TimeSpan.FromSeconds(15);
+    /// <summary>After a fault has healed, every command is answered within that time. Akka.NET's own timeouts are longer than ours.</summary>
+    private TimeSpan RecoveryMax => TimeSpan.FromSeconds(_options.ExistingCluster is null ? 15 : 60);
 
     /// <summary>Until a node that was started or let go serves again. Longer than the above: it is no outage, and runtimes start slowly on a busy machine.</summary>
-    private static readonly TimeSpan ReadyMax = TimeSpan.FromSeconds(45);
+    private TimeSpan ReadyMax => TimeSpan.FromSeconds(_options.ExistingCluster is null ? 45 : 75);
 
     private static readonly TimeSpan GiveUp = TimeSpan.FromSeconds(90);
+    /// <summary>On a busy machine the time may be over before a run has shown anything.</summary>
+    private const int FaultsMin = 4;
+
     private const int FaultsMax = 5_000;
 
     private readonly NemesisOptions _options;
@@ -59,7 +63,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         var sink = await EffectSink.MakeAsync(folder);
         var clocks = new WallClocks(folder);
         await clocks.BuildAsync();
-        List<SampleNode> nodes = [.. Enumerable.Range(0, options.Nodes).Select(i => NodeAt(i, folder, network[i], clocks, [$"--Sample:Beacon={sink.Path}", .. options.Settings]))];
+        List<SampleNode> nodes = [.. Enumerable.Range(0, options.Nodes).Select(NodeOf)];
         foreach (var node in nodes.Where((_, i) => options.Scenario is not null || i % 2 == 0)) node.Release = options.Before ?? node.Release;
         var onCopy = NodeAt(options.Nodes, folder, network[options.Nodes], clocks,
             [$"--Cluster:Store:Postgres={PostgresHost.ConnectionString(StoreFaults.Copy)}"]);
@@ -81,19 +85,32 @@ internal sealed class NemesisRun : IAsyncDisposable
             await run.DisposeAsync();
             throw;
         }
+
+        SampleNode NodeOf(int i)
+        {
+            string[] more = [$"--Sample:Beacon={sink.Path}", .. options.Settings];
+            if (options.ExistingCluster is null) return NodeAt(i, folder, network[i], clocks, more);
+            var seeds = string.Join(',', Enumerable.Range(0, options.Nodes).Select(seed => network[seed].Link));
+            return NodeAt(i, folder, network[i], clocks, [$"--{StockServer.Downing}={options.ExistingCluster}", $"--Stock:Seeds={seeds}", .. more], isStock: true);
+        }
     }
 
-    private static SampleNode NodeAt(int index, string folder, NodePlace place, WallClocks clocks, string[] more)
+    private static SampleNode NodeAt(int index, string folder, NodePlace place, WallClocks clocks, string[] more, bool isStock = false)
     {
         var name = string.Create(CultureInfo.InvariantCulture, $"node{index + 1}");
         var url = place.Clients.GetLeftPart(UriPartial.Authority);
-        return new SampleNode(name, place.Clients, 0, Path.Combine(folder, $"{name}.log"),
+        string[] cluster = isStock
+            ? [$"--Stock:Link={place.Link}", $"--Stock:Journal={PostgresHost.ConnectionString()};Search Path=public"]
+            : [$"--Cluster:Node:Link={place.Link}", $"--Cluster:Store:Postgres={PostgresHost.ConnectionString()}", $"--Cluster:Secret={SampleCluster.Secret}"];
+        string[] arguments =
         [
-            $"--urls={url}", $"--Cluster:Node:Name={name}", $"--Cluster:Node:Link={place.Link}", $"--Cluster:Node:Clients={url}",
-            $"--Cluster:Store:Postgres={PostgresHost.ConnectionString()}",
-            $"--Cluster:Data={Directory.CreateDirectory(Path.Combine(folder, name)).FullName}", $"--Cluster:Secret={SampleCluster.Secret}",
-            .. more,
-        ], [.. place.Within, .. clocks.Within(name)]);
+            $"--urls={url}", $"--Cluster:Node:Name={name}", $"--Cluster:Node:Clients={url}",
+            $"--Cluster:Data={Directory.CreateDirectory(Path.Combine(folder, name)).FullName}", .. cluster, .. more,
+        ];
+        return new SampleNode(name, place.Clients, 0, Path.Combine(folder, $"{name}.log"), arguments, [.. place.Within, .. clocks.Within(name)])
+        {
+            Release = isStock ? typeof(StockServer).Assembly.Location : SampleNode.Assembly,
+        };
     }
 
     private async Task<NemesisReport> RunAsync()
@@ -132,7 +149,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         // A short run has short faults, lest it has but a few.
         var plan = new FaultPlan(_options.Seed, _options.Nodes, kinds, TimeSpan.FromSeconds(Math.Max(1, _options.Time.TotalSeconds / 15)));
         var begun = Stopwatch.GetTimestamp();
-        while (_done.Count < FaultsMax && Stopwatch.GetElapsedTime(begun) < _options.Time)
+        while (_done.Count < FaultsMin || (_done.Count < FaultsMax && Stopwatch.GetElapsedTime(begun) < _options.Time))
         {
             var episode = plan.Next();
             var from = _done.Count;

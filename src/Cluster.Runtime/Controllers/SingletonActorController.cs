@@ -1,0 +1,21 @@
+using ActorCluster.Controller;
+using Akka.Actor;
+
+namespace ActorCluster.Controllers;
+
+/// <summary>The controller whose work is one actor. An actor that stops by itself is started again in a new term.</summary>
+internal sealed class SingletonActorController(Task<IActorRef> proxy, Func<ControllerTerm, Props> props) : IController
+{
+    public async Task RunAsync(ControllerTerm term, CancellationToken stop)
+    {
+        var parent = await proxy.WaitAsync(stop).ConfigureAwait(false);
+        var run = new SingletonProxy.Run(term, props(term), new(TaskCreationOptions.RunContinuationsAsynchronously));
+        parent.Tell(run);
+
+        // The proxy may have stopped with its actor system before it got the message.
+        using var done = new CancellationTokenSource();
+        using var stopping = stop.Register(() => parent.Tell(new SingletonProxy.Terminate()));
+        await Task.WhenAny(run.Ended.Task, parent.WatchAsync(done.Token)).ConfigureAwait(false);
+        await done.CancelAsync().ConfigureAwait(false);
+    }
+}

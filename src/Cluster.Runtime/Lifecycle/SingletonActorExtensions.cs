@@ -1,0 +1,87 @@
+using System.Diagnostics;
+using ActorCluster.Controller;
+using ActorCluster.Controllers;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using Akka.Actor;
+using Akka.DependencyInjection;
+using Akka.Hosting;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>Adds actors that run exactly once in the cluster.</summary>
+public static class SingletonActorExtensions
+{
+    private const int BufferSizeMax = 100_000;
+    private static readonly TimeSpan PassedOnWithin = TimeSpan.FromSeconds(3);
+
+    /// <summary>
+    /// Runs an actor on one node at a time, as a controller: the database grants each term, and no term begins before the last has ended.
+    /// Every node that makes this call has a proxy in its <see cref="ActorRegistry"/>, which buffers messages during a hand-over.
+    /// </summary>
+    /// <typeparam name="TKey">The proxy's key in the registry.</typeparam>
+    /// <param name="akka">The builder inside <c>AddAkka</c>, after <c>WithClusterNode</c> or after <c>WithClustering</c>.</param>
+    /// <param name="name">1 to 64 letters, digits, '-', '_' or '.'. Operators see it among the controllers.</param>
+    /// <param name="props">Gives the actor for each term. Pass <see cref="ControllerTerm.Token"/> on as a fencing token.</param>
+    /// <param name="options">Null for the defaults.</param>
+    /// <remarks>Delivery is at most once, as between any actors: what was on its way to a node that crashed is lost.</remarks>
+    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
+    /// <exception cref="ClusterStartException">The name or the options are invalid, or there is no database to use.</exception>
+    public static AkkaConfigurationBuilder WithSingletonActor<TKey>(
+        this AkkaConfigurationBuilder akka, string name, Func<ControllerTerm, IDependencyResolver, Props> props, SingletonActorOptions? options = null)
+    {
+        ArgumentNullException.ThrowIfNull(akka);
+        ArgumentNullException.ThrowIfNull(name);
+        ArgumentNullException.ThrowIfNull(props);
+        var chosen = options ?? new SingletonActorOptions();
+        ArgumentNullException.ThrowIfNull(chosen.TerminationMessage, nameof(options));
+        if (chosen.BufferSize is < 0 or > BufferSizeMax)
+            throw new ClusterStartException($"WithSingletonActor: BufferSize of '{name}' is {chosen.BufferSize}; give 0 to {BufferSizeMax}.");
+
+        var node = ClusterNode.Of(akka);
+        var proxy = new TaskCompletionSource<IActorRef>(TaskCreationOptions.RunContinuationsAsynchronously);
+        node.Controllers.Add(
+            name,
+            controller =>
+            {
+                controller.Hosts = chosen.Hosts;
+                controller.Mode = chosen.Mode;
+            },
+            _ => new SingletonActorController(proxy.Task, term => props(term, DependencyResolver.For(node.State.System!).Resolver)));
+
+        return akka.WithActors((system, registry) =>
+        {
+            Func<SingletonProxy.Holder?> holder = () => HolderOf(node, name);
+            var actor = system.ActorOf(Props.Create(() => new SingletonProxy(chosen, holder)), $"actorcluster-singleton-{name}");
+            registry.Register<TKey>(actor);
+            proxy.SetResult(actor);
+            CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseServiceRequestsDone, actor.Path.Name, () => PassOnAsync(actor, node.State));
+        });
+    }
+
+    /// <summary>The same for an actor that needs neither its term nor the application's services.</summary>
+    /// <inheritdoc cref="WithSingletonActor{TKey}(AkkaConfigurationBuilder, string, Func{ControllerTerm, IDependencyResolver, Props}, SingletonActorOptions)" path="/exception" />
+    public static AkkaConfigurationBuilder WithSingletonActor<TKey>(
+        this AkkaConfigurationBuilder akka, string name, Props props, SingletonActorOptions? options = null)
+    {
+        ArgumentNullException.ThrowIfNull(props);
+        return akka.WithSingletonActor<TKey>(name, (_, _) => props, options);
+    }
+
+    private static SingletonProxy.Holder? HolderOf(ClusterNode node, string name) =>
+        node.Controllers.RowOf(name) is { } row && node.State.Roster.Find(row.Life) is { } host && node.State.Hears(host)
+            ? new SingletonProxy.Holder(row.Token, host.Address)
+            : null;
+
+    /// <summary>A node that leaves gracefully gives the next host the time to start, and to take what is buffered here.</summary>
+    private static async Task<Akka.Done> PassOnAsync(IActorRef proxy, NodeState node)
+    {
+        var since = Stopwatch.GetTimestamp();
+        while (node.End is null && node.Roster.In.Count() > 1 && Stopwatch.GetElapsedTime(since) < PassedOnWithin)
+        {
+            if (await proxy.Ask<bool>(new SingletonProxy.IsEmpty(), PassedOnWithin).ConfigureAwait(false)) break;
+            await Task.Delay(TimeSpan.FromMilliseconds(50)).ConfigureAwait(false);
+        }
+        return Akka.Done.Instance;
+    }
+}

@@ -1,0 +1,124 @@
+using System.Text.RegularExpressions;
+using ActorCluster.Hosting;
+using Akka.Cluster;
+using ArchUnitNET.Domain;
+using ArchUnitNET.Loader;
+
+namespace ActorCluster.Gateway.Tests;
+
+/// <summary>A type may use only the layers before its own. Its layer is its folder, because public types keep their released namespaces.</summary>
+public sealed partial class LayerTests
+{
+    private static readonly string[] s_layers =
+    [
+        .. Of("Runtime", "Common Storage Events Membership Links Leases Standalone Controllers Lifecycle"),
+        .. Of("Core", "Persistence Sharding Rooms Presence Chat Media Placement Conferences Commands Jobs Hooks Notifications Backups Import"),
+        .. Of("Core", "Legacy Diagnostics Admin Setup"),
+        .. Of("Gateway", "Protocol Subscriptions Sessions Files WebSockets Http Admin Endpoints"),
+    ];
+
+    private static readonly Lazy<Architecture> s_product = new(() =>
+        new ArchLoader().LoadAssemblies(typeof(ClusterStoreExtensions).Assembly, typeof(ClusterOptions).Assembly, typeof(ClusterEndpoints).Assembly).Build());
+
+    [Fact]
+    public void No_type_uses_a_later_layer() => Assert.Equal("", string.Join('\n', Violations(s_product.Value, LayersOfTheSources())));
+
+    [Fact]
+    public void Every_type_has_a_layer()
+    {
+        var layers = LayersOfTheSources();
+
+        Assert.DoesNotContain(layers, type => type.Value < 0);
+        Assert.Empty(s_product.Value.Types.Select(NameOf).Where(name => name.StartsWith("ActorCluster.", StringComparison.Ordinal) && LayerOf(name, layers) is null));
+    }
+
+    [Theory]
+    [InlineData(nameof(InAField))]
+    [InlineData(nameof(InAnAsyncMethod))]
+    [InlineData(nameof(InALambda))]
+    [InlineData(nameof(InAPattern))]
+    public void A_planted_dependency_is_found(string planted)
+    {
+        var tests = new ArchLoader().LoadAssembly(typeof(LayerTests).Assembly).Build();
+        var (lower, upper) = ($"{typeof(LayerTests).Namespace}.{planted}", typeof(UpperLayer).FullName!);
+
+        Assert.Equal([$"{lower} uses {upper}"], Violations(tests, new() { [lower] = 0, [upper] = 1 }));
+    }
+
+    [Fact]
+    public void The_runtime_needs_no_mail_scheduler_or_journal() => Assert.DoesNotContain(
+        File.ReadLines(Path.Combine(Repository.Root, "src", "Cluster.Runtime", "packages.lock.json")),
+        line => Regex.IsMatch(line, "\"(MailKit|Quartz|linq2db|Akka.Persistence.Sql)\""));
+
+    private static IEnumerable<string> Of(string project, string folders) => folders.Split(' ').Select(folder => $"Cluster.{project}/{folder}");
+
+    private static List<string> Violations(Architecture architecture, Dictionary<string, int> layers) =>
+    [
+        .. (from type in architecture.Types
+            from dependency in type.Dependencies
+            from target in dependency.TargetGenericArguments.Select(argument => argument.Type).Append(dependency.Target)
+            where LayerOf(NameOf(target), layers) > LayerOf(NameOf(type), layers)
+            select $"{NameOf(type)} uses {NameOf(target)}").Distinct(),
+    ];
+
+    /// <summary>A nested type belongs to the type around it.</summary>
+    private static string NameOf(IType type) => type.FullName.Split('+', '`', '<', '[')[0];
+
+    /// <summary>Classes that Protocol Buffers generate are known by their namespace.</summary>
+    private static int? LayerOf(string type, Dictionary<string, int> layers) =>
+        layers.TryGetValue(type, out var layer) || layers.TryGetValue(type[..Math.Max(0, type.LastIndexOf('.'))], out layer) ? layer : null;
+
+    private static Dictionary<string, int> LayersOfTheSources()
+    {
+        var layers = new Dictionary<string, int>();
+        var sources = Path.Combine(Repository.Root, "src");
+        foreach (var project in s_layers.Select(layer => layer.Split('/')[0]).Distinct())
+        {
+            foreach (var file in Directory.EnumerateFiles(Path.Combine(sources, project), "*", SearchOption.AllDirectories))
+            {
+                var folders = Path.GetRelativePath(sources, file).Split(Path.DirectorySeparatorChar);
+                if (folders[1] is "bin" or "obj" || Path.GetExtension(file) is not (".cs" or ".proto")) continue;
+                var (text, layer) = (File.ReadAllText(file), Array.IndexOf(s_layers, $"{folders[0]}/{folders[1]}"));
+                var space = Namespace().Match(text).Groups[1].Value;
+                if (file.EndsWith(".proto", StringComparison.Ordinal)) layers[space] = layer;
+                foreach (Match type in Declaration().Matches(text)) layers[$"{space}.{type.Groups[1].Value}"] = layer;
+            }
+        }
+        return layers;
+    }
+
+    [GeneratedRegex(@"^(?:namespace |option csharp_namespace = "")([\w.]+)", RegexOptions.Multiline)]
+    private static partial Regex Namespace();
+
+    [GeneratedRegex(@"^(?:public|internal) (?:\w+ )*?(?:class|record struct|record|struct|interface|enum|delegate \S+) (\w+)", RegexOptions.Multiline)]
+    private static partial Regex Declaration();
+}
+
+public sealed class UpperLayer
+{
+    public static int Value() => Environment.TickCount;
+}
+
+public sealed class InAField
+{
+    public List<UpperLayer>? Items { get; set; }
+}
+
+public static class InAnAsyncMethod
+{
+    public static async Task<int> RunAsync()
+    {
+        await Task.Yield();
+        return UpperLayer.Value();
+    }
+}
+
+public static class InALambda
+{
+    public static Func<int> Make(int offset) => () => offset + UpperLayer.Value();
+}
+
+public static class InAPattern
+{
+    public static bool Matches(object value) => value is UpperLayer;
+}
