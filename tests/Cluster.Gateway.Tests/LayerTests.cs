@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using ActorCluster.Hosting;
-using Akka.Cluster;
 using ArchUnitNET.Domain;
 using ArchUnitNET.Loader;
 
@@ -29,7 +28,8 @@ public sealed partial class LayerTests
         var layers = LayersOfTheSources();
 
         Assert.DoesNotContain(layers, type => type.Value < 0);
-        Assert.Empty(s_product.Value.Types.Select(NameOf).Where(name => name.StartsWith("ActorCluster.", StringComparison.Ordinal) && LayerOf(name, layers) is null));
+        Assert.DoesNotContain(
+            s_product.Value.Types.Select(NameOf), name => name.StartsWith("ActorCluster.", StringComparison.Ordinal) && LayerOf(name, layers) is null);
     }
 
     [Theory]

@@ -38,7 +38,5 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
 
     public override Task StopServingAsync() => Task.WhenAll(_transports.Select(front => front.StopAsync(node.End?.Reason ?? "this node stops")));
 
-    public override Task LeftAsync() => Host.DisposeAsync().AsTask();
-
     public override Task StoppedAsync() => Host.DisposeAsync().AsTask();
 }

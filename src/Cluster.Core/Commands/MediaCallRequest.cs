@@ -1,6 +1,5 @@
 using ActorCluster.Conferences;
 using ActorCluster.Media;
-using ActorCluster.Media.Janus;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;

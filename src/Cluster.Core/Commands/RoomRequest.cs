@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Membership;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
@@ -24,11 +25,17 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
 
     public override async Task<Result<RoomReply>> HandleAsync(RequestContext context)
     {
-        if (RoomCodecs.All.Of(Command).Capability is { } needed && context.Host.MemberWithout(needed) is { } older)
-            return new Rejection(NotSupported, $"Node {older} runs an older release that does not know this command. It works once all nodes are updated.");
+        if (RoomCodecs.All.Of(Command).Capability is { } needed && UnlessAllHave(needed, context.Host) is { } unknown) return unknown;
         if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax) return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
 
         var command = context.Caller.IsAdmin ? Command with { IsAdmin = true } : Command;
         return Result.Of(await context.Host.ExecuteAsync(Room!, command, Id, After).ConfigureAwait(false));
     }
+
+    private static Rejection? UnlessAllHave(string capability, IRoomHost host) =>
+        host.State == HostState.NotServing
+            ? new Rejection(nameof(HostFailure.Unavailable), "This node is not ready; ask again.") { RetryAfterMs = 500 }
+        : host.MemberWithout(capability) is { } older
+            ? new Rejection(NotSupported, $"Node {older} runs an older release that does not know this command. It works once all nodes are updated.")
+        : null;
 }

@@ -10,7 +10,7 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
 
     public override Rejection? Validate(Caller caller) =>
         !Enum.IsDefined(Show) ? Rejection.OutOfRange("show", "There is no such availability.")
-        : Text.Length > TextCharactersMax || Rejection.UnlessLine(Text, "text") is not null
+        : Rejection.UnlessLine(Text, "text") is not null || Text.Length > TextCharactersMax
             ? Rejection.Invalid("text", $"A status has a text of {TextCharactersMax} characters at most, without control characters.")
         : null;
 

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.Diagnostics;
 using System.Globalization;
-using ActorCluster.Commands;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;

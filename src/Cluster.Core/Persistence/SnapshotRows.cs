@@ -1,4 +1,3 @@
-using ActorCluster.Backups;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Persistence;

@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using System.Security.Cryptography;
 using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;

@@ -37,7 +37,7 @@ internal static class CoreFeatures
         var options = node.Add(settings).Options;
         var journal = node.Add(new JournalFeature(state));
 
-        // Before the rooms: its checkers hold back the start, and its stop hook runs after theirs.
+        // Early, so that the stop hook runs after the others have stopped.
         var jobs = new JobsFeature(state, node.Controllers, options.Schedules);
         node.Add(new HooksFeature(state, node.Controllers, options.Hooks, options.Checkers, jobs));
         node.Add(jobs);
@@ -61,7 +61,7 @@ internal static class CoreFeatures
         node.Add(new AdminFeature(state, options.Secrets));
 
         roomJournal.IsAway = () => state.Life?.StoreFault is not null || diagnostics.IsUnfenced;
-        state.Capabilities.AddRange(RoomCodecs.All.Capabilities);
+        state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
             .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(system, regions.SelectMany(region => region.WireTypes)));
     }

@@ -25,7 +25,11 @@ internal abstract class RegionFeature(NodeState node, string typeName) : NodeFea
     protected NodeState Node { get; } = node;
 
     /// <param name="role">Only members with this role host entities; null for all.</param>
-    public void Enable(string? role) => Plan = new RegionPlan(typeName, role, IsBesideOthers: !Node.OwnsCluster);
+    public void Enable(string? role)
+    {
+        Plan = new RegionPlan(typeName, role, IsBesideOthers: !Node.OwnsCluster);
+        if (!Node.OwnsCluster) Node.Capabilities.Add(NodeState.Participant);
+    }
 
     public override void Configure(NodeContext context)
     {

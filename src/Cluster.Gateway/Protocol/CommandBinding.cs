@@ -1,7 +1,5 @@
 using System.Text.Json;
-using ActorCluster.Chat;
 using ActorCluster.Commands;
-using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;

@@ -1,4 +1,3 @@
-using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;

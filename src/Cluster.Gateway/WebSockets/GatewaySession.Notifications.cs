@@ -1,7 +1,5 @@
-using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

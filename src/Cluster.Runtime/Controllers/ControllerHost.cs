@@ -22,6 +22,7 @@ internal sealed class ControllerHost : IAsyncDisposable
     private readonly SemaphoreSlim _wake = new(0);
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Task _loop;
+    private volatile bool _isHosting;
     private volatile bool _isLeaving;
     private volatile bool _isToldToStop;
     private volatile bool _isOver;
@@ -49,7 +50,7 @@ internal sealed class ControllerHost : IAsyncDisposable
     public TimeSpan SwitchWithin => _times.SwitchWithin * 1.2;
 
     /// <summary>This node is a member, and does not leave.</summary>
-    private bool MayHost => !_isLeaving && !_life.Ended.IsCompleted && _life.Roster.Find(_life.Self.Id) is { State: LifeState.In };
+    private bool MayHost => _isHosting && !_isLeaving && !_life.Ended.IsCompleted && _life.Roster.Find(_life.Self.Id) is { State: LifeState.In };
 
     /// <summary>For the doctor.</summary>
     public IEnumerable<string> Warnings =>
@@ -67,6 +68,13 @@ internal sealed class ControllerHost : IAsyncDisposable
             .. _seats.Select(seat => seat.Plan).Select(plan => (Plan: plan, Row: rows.FirstOrDefault(r => r.Name == plan.Name) ?? new ControllerRow(plan.Name)))
                 .Select(s => new SingletonStatus(s.Plan.Name, s.Row.Life == 0 ? "" : s.Row.Node, s.Row.Token, [.. s.Plan.Succession(roster, s.Row).Select(l => l.Name)])),
         ];
+    }
+
+    /// <summary>Until this call it only reads where the controllers run.</summary>
+    public void BeginHosting()
+    {
+        _isHosting = true;
+        Wake();
     }
 
     /// <summary>Looks at the store now.</summary>

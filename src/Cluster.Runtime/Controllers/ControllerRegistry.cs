@@ -6,7 +6,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>The controllers that the application has added to this node, and their host once the node serves.</summary>
+/// <summary>The controllers that the application has added to this node, and their host once the node is a member.</summary>
 /// <param name="settings">The node's section, whose <c>Controllers:NAME</c> overrides what the code says.</param>
 /// <param name="isPostgres">Selects the default timing.</param>
 internal sealed class ControllerRegistry(IConfigurationSection settings, bool isPostgres)
@@ -19,7 +19,7 @@ internal sealed class ControllerRegistry(IConfigurationSection settings, bool is
 
     public ImmutableArray<ControllerSetup> Setups { get; private set; } = [];
 
-    /// <summary>Null before the node serves, and if there are no controllers.</summary>
+    /// <summary>Null before the node is a member, and if there are no controllers.</summary>
     public ControllerHost? Host { get; set; }
 
     /// <summary>The incarnation that runs <see cref="NodeController"/>; 0 for none.</summary>

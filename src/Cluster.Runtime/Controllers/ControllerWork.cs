@@ -86,7 +86,9 @@ internal sealed class ControllerWork
             if (!IsOver) continue;
             Lose();
             if (Ended.Wait(_times.StopWithin)) return; // Counted from now: a process that was frozen gets its chance.
-            _endProcess($"Controller {Term.Name}: its work goes on {_times.StopWithin.TotalSeconds:0.#} s after term {Term.Token} was over, and another node may begin. This process ends. Have RunAsync end when its CancellationToken is cancelled.");
+            _endProcess(
+                $"Controller {Term.Name}: its work goes on {_times.StopWithin.TotalSeconds:0.#} s after term {Term.Token} was over, and another node may begin. " +
+                "This process ends. Have RunAsync end when its CancellationToken is cancelled; a singleton actor must not block for so long.");
             return;
         }
     }

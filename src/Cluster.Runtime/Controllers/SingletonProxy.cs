@@ -15,6 +15,7 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
     private readonly Queue<(object Message, IActorRef Sender)> _buffer = new();
     private Run? _run;
     private IActorRef? _child;
+    private bool _hasStarted;
     private bool _isTerminating;
     private (long Token, IActorRef Actor, ActorSelection Proxy)? _remote;
     private bool _hasOverflowed;
@@ -34,10 +35,10 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
         switch (message)
         {
             case Run run:
-                _run = run;
-                _child = Context.Watch(Context.ActorOf(run.Props, NameOf(run.Term.Token)));
-                _isTerminating = false;
-                Forget();
+                Start(run);
+                break;
+            case ActorIdentity { MessageId: Run started, Subject: not null } when ReferenceEquals(started, _run):
+                _hasStarted = true;
                 break;
             case Terminate when _child is not null && !_isTerminating:
                 _isTerminating = true;
@@ -72,6 +73,25 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
 
     private static string NameOf(long token) => $"term-{token}";
 
+    /// <summary>The buffer is kept until the actor has answered: one whose constructor throws would take it along.</summary>
+    private void Start(Run run)
+    {
+        try
+        {
+            _child = Context.Watch(Context.ActorOf(run.Props, NameOf(run.Term.Token)));
+        }
+        catch (Exception cause)
+        {
+            run.Ended.TrySetException(cause);
+            return;
+        }
+        _run = run;
+        _hasStarted = false;
+        _isTerminating = false;
+        _child.Tell(new Identify(run));
+        Forget();
+    }
+
     private void LookForIt()
     {
         if (_child is not null)
@@ -94,7 +114,7 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
     private void Deliver()
     {
         if (_buffer.Count == 0) return;
-        ICanTell? target = _child is null ? _remote?.Proxy : _isTerminating || _run!.Term.IsOver ? null : _child;
+        ICanTell? target = _child is null ? _remote?.Proxy : !_hasStarted || _isTerminating || _run!.Term.IsOver ? null : _child;
         if (target is not null)
         {
             while (_buffer.TryDequeue(out var next)) target.Tell(next.Message, next.Sender);

@@ -1,4 +1,3 @@
-using ActorCluster.Membership;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Events;

@@ -17,14 +17,21 @@ internal sealed class ControllersFeature(NodeState node, ControllerRegistry cont
         return Task.CompletedTask;
     }
 
+    /// <summary>From here on the proxies of singleton actors find those that run on other nodes.</summary>
+    public override Task JoinedAsync(NodeContext context, NodeLife life)
+    {
+        if (controllers.Setups.IsEmpty || node.IsStopping) return Task.CompletedTask;
+        controllers.Host = new ControllerHost(
+            controllers.Setups, life, node.Store, controllers.Times, context.Services.GetRequiredService<IServiceScopeFactory>(), node.Events,
+            context.Services.GetRequiredService<ILogger<ControllerHost>>());
+        return Task.CompletedTask;
+    }
+
     public override void Serve(NodeContext context, NodeLife life)
     {
         node.Meters.Show(
             "controllers.held", "controller", "Controllers that run here.", () => controllers.Host?.Rows.Count(row => row.Life == life.Self.Id) ?? 0);
-        if (controllers.Setups.IsEmpty) return;
-        controllers.Host = new ControllerHost(
-            controllers.Setups, life, node.Store, controllers.Times, context.Services.GetRequiredService<IServiceScopeFactory>(), node.Events,
-            context.Services.GetRequiredService<ILogger<ControllerHost>>());
+        controllers.Host?.BeginHosting();
     }
 
     public override Task StopServingAsync() => controllers.Host?.LeaveAsync(isToldToStop: node.End is null) ?? Task.CompletedTask;

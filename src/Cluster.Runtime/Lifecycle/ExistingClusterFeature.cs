@@ -1,5 +1,8 @@
+using ActorCluster.Common;
+using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Standalone;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -29,6 +32,24 @@ internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature
         Action<Address> ignore = static _ => { };
         system.ActorOf(Props.Create(() => new CrashEvidence(life.Suspect, ignore)), "actorcluster-crash-evidence");
         return life;
+    }
+
+    public override void Joining(NodeContext context, NodeLife life)
+    {
+        base.Joining(context, life);
+        SameDatabase.Serve(context.System, life.Place);
+    }
+
+    public override async Task JoinedAsync(NodeContext context, NodeLife life)
+    {
+        if (await SameDatabase.FindStrangerAsync(context.System, life.Self).WaitAsync(context.Stopping).ConfigureAwait(false) is { } stranger)
+        {
+            throw new ClusterStartException(
+                ExitCodes.StoreMismatch,
+                $"The member {stranger} uses another database than {StoreLocation.Describe(Node.Store)}. Give all nodes the same one with " +
+                "WithClusterStore; nodes on several machines need PostgreSQL.");
+        }
+        await base.JoinedAsync(context, life).ConfigureAwait(false);
     }
 
     private string? OfFrames()

@@ -131,12 +131,13 @@ internal sealed class NodeStages
         await Task.WhenAll(context.WarmUps).ConfigureAwait(false);
         await EachAsync(feature => feature.StartRegionsAsync(context)).ConfigureAwait(false);
         await EachAsync(feature => feature.RegionsStartedAsync(context, life)).ConfigureAwait(false);
-        if (!await ProbeAsync(context, life).ConfigureAwait(false)) return;
 
+        // In the application's own cluster the probe may wait for other members for long, and controllers and jobs need no rooms.
+        if (!_node.OwnsCluster) ServeOnceStarted(context, life);
+        if (!await ProbeAsync(context, life).ConfigureAwait(false)) return;
         _node.WaitsFor = null;
         _node.IsReady = true;
-        // An application whose start fails, as at a port that is in use, must not have taken controllers and jobs.
-        (_host?.ApplicationStarted ?? new CancellationToken(canceled: true)).Register(() => Serve(context, life));
+        if (_node.OwnsCluster) ServeOnceStarted(context, life);
     }
 
     /// <returns>Null if the incarnation ended before it was a member.</returns>
@@ -179,16 +180,17 @@ internal sealed class NodeStages
         return true;
     }
 
-    private void Serve(NodeContext context, NodeLife life)
+    /// <summary>An application whose start fails, as at a port that is in use, must not have taken controllers and jobs.</summary>
+    private void ServeOnceStarted(NodeContext context, NodeLife life) => (_host?.ApplicationStarted ?? new CancellationToken(canceled: true)).Register(() =>
     {
         if (_node.IsStopping) return;
         foreach (var feature in _features) feature.Serve(context, life);
-    }
+    });
 
     private void Restart(string why)
     {
         _context!.Log.Ends(why);
-        EndWith(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true));
+        EndWith(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true), isOurDecision: true);
         _ = Task.Run(() => _host?.StopApplication()); // The stop waits for the caller.
     }
 
@@ -220,11 +222,11 @@ internal sealed class NodeStages
         foreach (var feature in _features.Reverse()) await feature.StoppedAsync().ConfigureAwait(false);
     }
 
-    private void EndWith(NodeEnd end)
+    private void EndWith(NodeEnd end, bool isOurDecision = false)
     {
         if (IsToldToStop) return; // However it ends, nobody wants another incarnation.
         _node.End = end;
-        if (!_node.OwnsCluster && end.ExitCode == ExitCodes.Down) return; // The exit code of a downed member is the application's.
+        if (!_node.OwnsCluster && !isOurDecision && end.ExitCode == ExitCodes.Down) return; // That exit code is the application's.
         _host?.ApplicationStopping.Register(() => Environment.ExitCode = end.ExitCode); // Akka.Hosting has set its own by then.
     }
 

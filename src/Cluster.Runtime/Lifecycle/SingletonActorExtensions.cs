@@ -24,7 +24,10 @@ public static class SingletonActorExtensions
     /// <param name="name">1 to 64 letters, digits, '-', '_' or '.'. Operators see it among the controllers.</param>
     /// <param name="props">Gives the actor for each term. Pass <see cref="ControllerTerm.Token"/> on as a fencing token.</param>
     /// <param name="options">Null for the defaults.</param>
-    /// <remarks>Delivery is at most once, as between any actors: what was on its way to a node that crashed is lost.</remarks>
+    /// <remarks>
+    /// Delivery is at most once, as between any actors. If the database is unreachable for 3 s the actor is stopped, and if it has not stopped
+    /// 1 s later the process is terminated. So it must not block, in a handler or in <c>PostStop</c>.
+    /// </remarks>
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     /// <exception cref="ClusterStartException">The name or the options are invalid, or there is no database to use.</exception>
     public static AkkaConfigurationBuilder WithSingletonActor<TKey>(

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics;
 using ActorCluster.Common;
+using ActorCluster.Controllers;
 using ActorCluster.Hosting;
 using ActorCluster.Storage;
 using Akka.Actor;
@@ -182,6 +183,12 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <summary>One look and what follows from it; returns how long to wait for the next.</summary>
     private async Task<TimeSpan> TurnAsync()
     {
+        if (FollowsAkka && !_leaving && (_cluster.SelfMember.Status == MemberStatus.Down || _cluster.IsTerminated))
+        {
+            End(new NodeEnd(ExitCodes.Down, "Akka.Cluster has downed or removed it", BeginsAnew: true));
+            return TimeSpan.Zero;
+        }
+
         Roster roster;
         ImmutableSortedSet<Member> members;
         try
@@ -196,8 +203,7 @@ internal sealed class NodeLife : IAsyncDisposable
             roster = await Place.BeatAsync().ConfigureAwait(false);
             ReadAt = askedAt;
             LookBack(roster);
-            if (FollowsAkka && _cluster.SelfMember.Status == MemberStatus.Down) End(new NodeEnd(ExitCodes.Down, "Akka.Cluster has downed it", BeginsAnew: true));
-            else if (FollowsAkka && Gone(roster) is not null) return await RegisterAgainAsync().ConfigureAwait(false);
+            if (FollowsAkka && Gone(roster) is not null) return await RegisterAgainAsync().ConfigureAwait(false);
             else if (Gone(roster) is { } end) End(end);
             else if (!_ended.Task.IsCompleted) roster = await JudgeAsync(roster).ConfigureAwait(false);
             StoreAnswered();

@@ -11,7 +11,7 @@ namespace ActorCluster.Membership;
 /// <summary>What the services of one node incarnation share: its database, its membership and how far its start has come. Thread-safe.</summary>
 internal sealed class NodeState : INodeView
 {
-    /// <summary>In the application's own cluster, this capability tells a node with our features from a member that only uses our downing.</summary>
+    /// <summary>In the application's own cluster, this capability marks the nodes with rooms or presence, which can read their messages.</summary>
     public const string Participant = "actorcluster:node";
 
     private volatile NodeLife? _life;
@@ -30,7 +30,6 @@ internal sealed class NodeState : INodeView
         Times = NodeTimes.Of(options.Downing, Store.IsPostgres) with { StoreMissedMax = options.Node.FrozenMax };
         AdminLine = new StoreLine(Store);
         Events = new EventWriter(Store, AdminLine);
-        if (!ownsCluster) Capabilities.Add(Participant);
     }
 
     public RuntimeOptions Options { get; }
@@ -53,7 +52,7 @@ internal sealed class NodeState : INodeView
     public NodeTimes Times { get; set; }
 
     /// <summary>Words that this node announces in the membership table. Can be added to until the actor system starts.</summary>
-    public List<string> Capabilities { get; } = [];
+    public HashSet<string> Capabilities { get; } = [];
 
     /// <summary>Null before the actor system runs.</summary>
     public ActorSystem? System { get; set; }
@@ -101,7 +100,7 @@ internal sealed class NodeState : INodeView
 
     private IEnumerable<Life> Participants => Roster.Lives.Where(IsParticipant);
 
-    /// <summary>Whether a row is that of a node which runs our features, and can read our messages.</summary>
+    /// <summary>Whether a row is that of a node that can read the messages of rooms and presence.</summary>
     public bool IsParticipant(Life life) => OwnsCluster || life.Has(Participant);
 
     /// <inheritdoc cref="IsParticipant(Membership.Life)" />

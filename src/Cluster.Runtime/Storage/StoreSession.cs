@@ -1,5 +1,4 @@
 using System.Data.Common;
-using ActorCluster.Links;
 using Npgsql;
 
 namespace ActorCluster.Storage;

@@ -71,7 +71,7 @@ public sealed class PinTests(ITestOutputHelper output)
     {
         await using var net = new TestNet(output)
         {
-            With = akka => ClusterNode.Of(akka).State.Capabilities.RemoveAll(_ => ClusterNode.Of(akka).State.Name == "old"),
+            With = akka => ClusterNode.Of(akka).State.Capabilities.RemoveWhere(_ => ClusterNode.Of(akka).State.Name == "old"),
         };
         var nodes = await net.StartInOrderAsync("new", "old");
         var rooms = nodes[0].Rooms;
@@ -86,6 +86,18 @@ public sealed class PinTests(ITestOutputHelper output)
         await nodes[1].StopAsync();
         await TestCluster.UntilAsync("all members know pins", () => nodes[0].Node.MemberWithout(PinCodec.Capability) is null);
         Assert.Equal(message.Seq + 1, (await rooms.PinMessageAsync("lobby", "eve", message.Seq)).Seq);
+    }
+
+    [Fact]
+    public async Task Nothing_is_pinned_by_a_node_that_does_not_know_the_members_yet()
+    {
+        await using var net = new TestNet(output);
+        var starting = net.Start("ann", "Host=127.0.0.1;Port=1");
+        await TestCluster.UntilAsync("it has begun", () => starting.Lives > 0);
+
+        var rejected = await Assert.ThrowsAsync<ChatRoomException>(() => starting.Rooms.PinMessageAsync("lobby", "eve", 2));
+
+        Assert.Equal((true, false), (rejected.IsTransient, rejected.MayHaveTakenEffect));
     }
 
     private static ChatRoom Room(string key)

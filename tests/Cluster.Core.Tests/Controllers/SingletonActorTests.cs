@@ -87,6 +87,22 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
         Assert.Equal(before + 1, await TokenAsync(ann));
     }
 
+    [Fact]
+    public async Task Buffered_messages_outlast_a_start_that_fails()
+    {
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.WithSingletonActor<Tally>("tally", (term, _) => term.Token switch
+            {
+                1 => Props.Create(() => new Tally(term.Token, _log)).WithDispatcher("no-such-dispatcher"),
+                2 => Props.Create(() => new Tally(term.Token, null!)),
+                _ => Props.Create(() => new Tally(term.Token, _log)),
+            }),
+        };
+
+        Assert.Equal(3, await TokenAsync((await net.StartInOrderAsync("ann"))[0]));
+    }
+
     private static Task<long> TokenAsync(TestNode through) => through.Region<Tally>().Ask<long>("token", TestCluster.Patience);
 
     private TestNet Net(SingletonActorOptions options) => new(output)

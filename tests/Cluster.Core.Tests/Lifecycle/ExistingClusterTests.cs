@@ -5,6 +5,7 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
+using ActorCluster.Membership;
 using ActorCluster.Presence;
 using ActorCluster.Sessions;
 using ActorCluster.Storage;
@@ -18,6 +19,7 @@ using Akka.Hosting;
 using Akka.Persistence;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Lifecycle;
@@ -153,6 +155,40 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
 
         await TestCluster.UntilAsync("it says why", () => second.Readiness.Reason, why => why.Contains("uses the same tables", StringComparison.Ordinal));
         Assert.True(first.GetRequiredService<IGatewayNode>().Readiness.IsReady);
+    }
+
+    [Fact]
+    public async Task A_member_with_another_database_stops_before_it_runs_anything()
+    {
+        await using var cluster = new StockCluster(output);
+        var terms = new ConcurrentQueue<string>();
+        var first = await cluster.StartAsync(WithTally);
+        await StockCluster.ReadyAsync(first);
+
+        var second = await cluster.StartAsync(akka => WithTally(akka.WithClusterStore(Section(("Sqlite", $"{cluster.File}.other")))));
+
+        var end = await TestCluster.UntilAsync("it ends", () => second.GetRequiredService<NodeState>().End, end => end is not null);
+        Assert.Contains("uses another database", end!.Reason, StringComparison.Ordinal);
+        await TestCluster.UntilAsync("it stops", () => second.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested);
+        Environment.ExitCode = 0; // It has set that of this process.
+        Assert.Equal(["start 1"], terms);
+
+        void WithTally(AkkaConfigurationBuilder akka) =>
+            akka.WithSingletonActor<SingletonActorTests.Tally>("tally", (term, _) => Props.Create(() => new SingletonActorTests.Tally(term.Token, terms)));
+    }
+
+    [Fact]
+    public async Task Controllers_run_while_rooms_wait_for_an_older_member_that_lacks_them()
+    {
+        await using var cluster = new StockCluster(output);
+        await cluster.StartAsync(null);
+
+        var node = await cluster.StartAsync(akka => akka.WithChatRooms().WithJob<Idle>());
+
+        var jobs = node.GetRequiredService<IJobs>();
+        await TestCluster.UntilAsync("it is a member", () => node.GetRequiredService<JobsFeature>().Intake.IsCompleted);
+        Assert.Equal(JobState.Done, (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State);
+        Assert.False(node.GetRequiredService<IGatewayNode>().Readiness.IsReady);
     }
 
     [Fact]

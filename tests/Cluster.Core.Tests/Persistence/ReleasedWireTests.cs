@@ -1,4 +1,3 @@
-using ActorCluster.Chat;
 using ActorCluster.Conferences;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;

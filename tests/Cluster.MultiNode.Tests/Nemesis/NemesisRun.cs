@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using ActorCluster.Commands;
 using ActorCluster.Demo;
 using ActorCluster.Demo.Checking;
 using ActorCluster.MultiNode.Tests.Nodes;

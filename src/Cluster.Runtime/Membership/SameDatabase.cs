@@ -1,0 +1,59 @@
+using ActorCluster.Storage;
+using Akka.Actor;
+using Akka.Cluster;
+
+namespace ActorCluster.Membership;
+
+/// <summary>Finds members of the application's cluster that use another database, such as a SQLite file on each machine.</summary>
+/// <remarks>Each node answers before it asks, so of two that start at once at least one finds the other.</remarks>
+internal static class SameDatabase
+{
+    private const string ActorName = "actorcluster-same-database";
+    private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(5);
+
+    public static void Serve(ActorSystem system, MembershipTable table) => system.ActorOf(Props.Create(() => new Answerer(table)), ActorName);
+
+    /// <summary>A member whose database lacks this node's row; null for none. Members that do not answer are passed over.</summary>
+    public static async Task<Address?> FindStrangerAsync(ActorSystem system, Life self)
+    {
+        var cluster = Cluster.Get(system);
+        var others = cluster.State.Members.Except(cluster.State.Unreachable).Where(member => member.UniqueAddress != cluster.SelfUniqueAddress).ToList();
+        var lacksRow = await Task.WhenAll(others.Select(member => LacksRowAsync(system, member.Address, self))).ConfigureAwait(false);
+        return others.Where((_, i) => lacksRow[i]).FirstOrDefault()?.Address;
+    }
+
+    private static async Task<bool> LacksRowAsync(ActorSystem system, Address member, Life self)
+    {
+        try
+        {
+            // A member without ActorCluster answers this by itself, and logs no dead letter.
+            var found = await system.ActorSelection($"{member}/user/{ActorName}").Ask<ActorIdentity>(new Identify(null), AnswerWithin).ConfigureAwait(false);
+            return found.Subject is { } answerer && await answerer.Ask<int>(self.Id, AnswerWithin).ConfigureAwait(false) == 0;
+        }
+        catch (AskTimeoutException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Replies with the number of rows that have an id.</summary>
+    private sealed class Answerer(MembershipTable table) : UntypedActor
+    {
+        protected override void OnReceive(object message)
+        {
+            if (message is long id) _ = AnswerAsync(id, Sender);
+        }
+
+        private async Task AnswerAsync(long id, IActorRef asker)
+        {
+            try
+            {
+                asker.Tell((await table.ReadAsync().ConfigureAwait(false)).Lives.Count(life => life.Id == id), ActorRefs.NoSender);
+            }
+            catch (StoreUnavailableException)
+            {
+                // It cannot tell.
+            }
+        }
+    }
+}
