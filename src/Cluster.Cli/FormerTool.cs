@@ -7,13 +7,13 @@ namespace ActorCluster.Cli;
 /// <summary>The former engine's tool, which lies beside this one and is started as a process, so that its verbs and flags go on as they are.</summary>
 internal static class FormerTool
 {
-    public static readonly Option<bool> Flag = new("--former") { Description = "Ask the former engine's tool, also of a store that was taken over.", Recursive = true };
+    public static readonly Option<bool> Flag = new("--former") { Description = "Use the classic engine's tool, even for a database that was already migrated.", Recursive = true };
 
     /// <summary>Those that only it has.</summary>
     public static readonly (string Name, string Does)[] Verbs =
     [
-        ("reappend", "gives back rows that a store has lost."),
-        ("recover", "lets a store serve that has lost commits."),
+        ("reappend", "restores rows that a database has lost."),
+        ("recover", "returns a database to service after it has lost commits."),
         ("replay", "plays one simulated run again."),
         ("simulate", "plays seeded faults in virtual time."),
     ];

@@ -51,7 +51,7 @@ internal static class StoreOption
             [var kind, { Length: > 0 } file] when kind.Equals("sqlite", StringComparison.OrdinalIgnoreCase) => new StoreOptions { Sqlite = file },
             [var kind, { Length: > 0 } server] when kind.ToLowerInvariant() is "postgres" or "postgresql" => new StoreOptions { Postgres = server },
             _ when File.Exists(text) => new StoreOptions { Sqlite = text },
-            _ => throw new RefusalException($"a store is {Forms}."),
+            _ => throw new RefusalException($"specify the database as {Forms}."),
         };
         return StoreLocation.Fault(options) is { } fault ? throw new RefusalException(fault) : StoreLocation.Of(options);
     }

@@ -17,9 +17,9 @@ internal static class Tool
         try
         {
             if (FormerTool.IsMeant(words)) return await FormerTool.RunAsync(words).ConfigureAwait(false);
-            var root = new RootCommand("Looks after a cluster and its store.") { ExplainVerb.Make(), StatusVerb.Make(), CheckVerb.Make(), Version() };
+            var root = new RootCommand("Manages a cluster and its database.") { ExplainVerb.Make(), StatusVerb.Make(), CheckVerb.Make(), Version() };
             foreach (var verb in NodeVerbs.Make().Concat([SettingsVerb.Make(), ImportVerb.Make(), .. BackupVerbs.Make()])) root.Add(verb);
-            foreach (var (name, does) in FormerTool.Verbs) root.Add(new Command(name, $"Former engine: {does}"));
+            foreach (var (name, does) in FormerTool.Verbs) root.Add(new Command(name, $"Classic engine: {does}"));
             root.Add(Output.Json);
             root.Add(FormerTool.Flag);
             var parsed = root.Parse(words is ["help", ..] ? ["--help"] : words, new ParserConfiguration { ResponseFileTokenReplacer = null });

@@ -117,7 +117,7 @@ internal static class ClientFrames
         {
             if (!char.IsSurrogate(text[i])) continue;
             if (i + 1 == text.Length || !char.IsSurrogatePair(text[i], text[i + 1]))
-                throw new ArgumentException($"The character {i} of a text is half of a surrogate pair, which is no text; cut texts between characters.");
+                throw new ArgumentException($"The character {i} of a text is half of a surrogate pair, which is no text; split text only between characters.");
             i++;
         }
     }

@@ -164,7 +164,7 @@ internal sealed class ClientSession
     {
         if (User.Length > 0 && _frame.User.Length > 0 && _frame.User != User) // What waits would be said in his name.
         {
-            effects.Add(new ClientEffect.GiveUp(ErrorCodes.OtherUser, $"The server takes this client for {_frame.User} now, and it was made for {User}; begin anew."));
+            effects.Add(new ClientEffect.GiveUp(ErrorCodes.OtherUser, $"The server takes this client for {_frame.User} now, and it was made for {User}; create a new client."));
             return;
         }
         var isReset = ClientId.Length > 0 && (!_frame.Resumed || _frame.Client != ClientId);

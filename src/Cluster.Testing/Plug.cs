@@ -24,5 +24,5 @@ internal sealed class Plug : Setup
         if (IsStoreCut) throw new StoreCutException();
     }
 
-    private sealed class StoreCutException() : DbException("The test has cut this node from the store.");
+    private sealed class StoreCutException() : DbException("The test has disconnected this node from the database.");
 }

@@ -96,7 +96,7 @@ public sealed class TestNode
     }
 
     /// <summary>From now on what is sent between this node and these vanishes.</summary>
-    public Task CutAsync(params TestNode[] others) => SetCutsAsync("is cut from", others, there: true, back: true);
+    public Task CutAsync(params TestNode[] others) => SetCutsAsync("is partitioned from", others, there: true, back: true);
 
     /// <summary>From now on what this node sends to these vanishes; what they send arrives.</summary>
     public Task CutOneWayAsync(params TestNode[] others) => SetCutsAsync("cannot send to", others, there: true, back: null);
@@ -105,10 +105,10 @@ public sealed class TestNode
     public Task HealAsync(params TestNode[] others) => SetCutsAsync("is linked with", others is [] ? [.. _cluster.Nodes.Except([this])] : others, there: false, back: false);
 
     /// <summary>From now on all that it asks of the cluster's store fails. Connections of your own are not touched.</summary>
-    public void CutStore() => Noted("loses the store").IsStoreCut = true;
+    public void CutStore() => Noted("loses the database").IsStoreCut = true;
 
     /// <summary>Gives it the store back.</summary>
-    public void HealStore() => Noted("has the store").IsStoreCut = false;
+    public void HealStore() => Noted("reaches the database again").IsStoreCut = false;
 
     /// <summary>Its actors on the default dispatcher stand still, its calls to the store wait, and its links are silent. Tasks and threads of your own go on.</summary>
     public Task FreezeAsync()
@@ -175,7 +175,7 @@ public sealed class TestNode
 
     private Task SetCutsAsync(string what, TestNode[] others, bool there, bool? back)
     {
-        if (there && (others is [] || others.Contains(this))) throw new ArgumentException($"Name the other nodes from which {Name} is cut.", nameof(others));
+        if (there && (others is [] || others.Contains(this))) throw new ArgumentException($"Name the other nodes from which to partition {Name}.", nameof(others));
         Noted($"{what} {string.Join<TestNode>(", ", others)}");
         foreach (var other in others) (_isCutFrom[other], other._isCutFrom[this]) = (there, back ?? other._isCutFrom.GetValueOrDefault(this));
         return ThrottleAllAsync();
@@ -204,7 +204,7 @@ public sealed class TestNode
 
     private IHost Build(string[] args)
     {
-        if (_isOver) throw new ClusterStartException($"{Name} has no other life in this test.");
+        if (_isOver) throw new ClusterStartException($"{Name} cannot start another incarnation in this test.");
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddProvider(new NodeNotes(Name, _cluster.Note));
         _cluster.Services(Name, builder.Services);

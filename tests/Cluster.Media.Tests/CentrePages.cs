@@ -65,7 +65,7 @@ internal static class CentrePages
         await page.ClickAsync("nav >> text=Nodes");
         await nodes[1].KillAsync();
         await page.Row("nodes", "node2", "✗ out").WaitForAsync();
-        await page.Row("controllers", "node2 is out: its process has ended").WaitForAsync();
+        await page.Row("controllers", "node2 is down: its process has ended").WaitForAsync();
         await page.LooksGoodAsync("nodes");
         if (photos is not null) await page.Locator("body").ScreenshotAsync(new() { Path = Path.Combine(photos, "centre.png") });
         await page.ClickAsync("nav >> text=Events");

@@ -59,8 +59,8 @@ public sealed class OperatedTests : IAsyncDisposable
         await SaysAsync("goes to 127.0.0.1", "move", "lobby", "--to", "127.0.0.1");
         await SaysAsync("lobby", "rooms", "--node", "127.0.0.1");
         await SaysAsync("node-controller runs on 127.0.0.1", "switch", "--to", "127.0.0.1");
-        await SaysAsync("is being emptied", "drain", "127.0.0.1", "--within", "600");
-        await SaysAsync("takes its share", "undrain", "127.0.0.1");
+        await SaysAsync("is draining", "drain", "127.0.0.1", "--within", "600");
+        await SaysAsync("accepts work again", "undrain", "127.0.0.1");
         await SaysAsync("have version", "settings", "set", "affinity", "user");
         await SaysAsync("""{"key":"Cluster:Affinity","value":"User","from":"operator"}""", "settings", "--json");
         await SaysAsync("is no setting", "settings", "set", "Secret", SampleCluster.Secret);

@@ -17,9 +17,9 @@ internal static class BackupVerbs
 
     public static IEnumerable<Command> Make() =>
     [
-        With(new("backup", "Copies the store as it is at one moment, while nodes run.") { Shelf, StoreOption.Store, Keep }, BackUpAsync),
+        With(new("backup", "Makes a point-in-time copy of the database while nodes run.") { Shelf, StoreOption.Store, Keep }, BackUpAsync),
         With(new("verify", "Reads a whole backup; exits with 1 if it is not sound.") { One }, VerifyAsync),
-        With(new("restore", "Makes a new store of a backup; of SQLite also one on PostgreSQL.") { One, StoreOption.Store }, RestoreAsync),
+        With(new("restore", "Restores a backup to a new database. A SQLite backup can also be restored to PostgreSQL.") { One, StoreOption.Store }, RestoreAsync),
     ];
 
     private static async Task<int> BackUpAsync(ParseResult given)
@@ -57,7 +57,7 @@ internal static class BackupVerbs
     private static async Task<string?> AuditAsync(ParseResult given, string what)
     {
         await using var line = new StoreLine(StoreOption.AddressOf(given));
-        try { await line.TransactAsync(db => new AuditTable(line.Store, db).WriteAsync(Guid.CreateVersion7(), $"tool of {NodeCall.Who}", "the store", what, "done.")).ConfigureAwait(false); }
+        try { await line.TransactAsync(db => new AuditTable(line.Store, db).WriteAsync(Guid.CreateVersion7(), $"tool of {NodeCall.Who}", "the database", what, "done.")).ConfigureAwait(false); }
         catch (StoreUnavailableException away) { return away.Message; }
         return null;
     }

@@ -12,7 +12,7 @@ internal static class CheckVerb
 {
     public static Command Make()
     {
-        var verb = new Command("check", "Looks for what is wrong with store, regions and settings; exits with 1 for a fault.") { StoreOption.Store };
+        var verb = new Command("check", "Checks the database, regions and settings; exits with 1 if it finds a fault.") { StoreOption.Store };
         verb.SetAction(async (given, _) =>
         {
             var store = StoreOption.AddressOf(given);

@@ -19,14 +19,14 @@ internal static class ExplainVerb
     private static readonly Option<string> Minority = new("--minority") { Description = "late or stop.", DefaultValueFactory = _ => new DowningOptions().Minority };
     private static readonly Option<int?> Quorum = new("--quorum") { Description = "As Cluster:Downing:QuorumSize; more than half by default." };
     private static readonly Option<string> Referee = new("--referee") { Description = "As Cluster:Downing:Referee; n1 by default." };
-    private static readonly Option<string> Witness = new("--witness") { Description = "url, tcp, file, store, an address, or none: also varies who sees it. Nothing is called." };
+    private static readonly Option<string> Witness = new("--witness") { Description = "url, tcp, file, store, an address, or none: also varies which nodes reach it. No witness is contacted." };
     private static readonly Option<bool> Strict = new("--strict") { Description = "As Cluster:Downing:Strict." };
-    private static readonly Option<bool> Stores = new("--stores") { Description = "Also vary who reaches the store; else all do." };
+    private static readonly Option<bool> Stores = new("--stores") { Description = "Also vary which nodes reach the database; by default, all do." };
     private static readonly Option<string> Html = new("--html") { Description = "Write a page to this file instead." };
 
     public static Command Make()
     {
-        var verb = new Command("explain", "Shows who lives and who stops after each cut, and how soon.") { Nodes, Resolver, Minority, Quorum, Referee, Witness, Strict, Stores, Html };
+        var verb = new Command("explain", "Shows which nodes survive each network partition, which stop, and how soon.") { Nodes, Resolver, Minority, Quorum, Referee, Witness, Strict, Stores, Html };
         verb.SetAction(Run);
         return verb;
     }
@@ -50,7 +50,7 @@ internal static class ExplainVerb
         Output.Of(given).Show(found, people =>
         {
             people.Table(title, Output.List(cuts.Select(ForPeople)));
-            people.Table("each resolver with its defaults, over the cuts in which all reach the store", found["resolvers"]);
+            people.Table("each resolver with its defaults, over the partitions in which all nodes reach the database", found["resolvers"]);
             people.Line(advice);
         });
     }

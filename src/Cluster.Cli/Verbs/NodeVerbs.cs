@@ -12,7 +12,7 @@ internal static class NodeVerbs
         View("nodes", "Shows nodes with mode, health and load; controllers; moves."),
         View("rooms", "Shows where rooms are, since when, where they were, and why.", Paged()),
         View("conferences", "Shows the same for the audio and video of conferences.", Paged()),
-        View("events", "Shows what has happened, and from what nodes were declared out.", Limit()),
+        View("events", "Shows cluster events, and the evidence on which nodes were downed.", Limit()),
         View("audit", "Shows what operators did.", Limit()),
         DrainVerb.Make(),
         Act("undrain", "Lets it take its share again.", Word("node")),
@@ -20,7 +20,7 @@ internal static class NodeVerbs
         Act("mode", "Makes a node a worker, controller, frontend or backend.", Word("node"), Word("mode")),
         Act("switch", "Moves a controller.", Word("controller", isNeeded: false), To(), Flag("--term", "The term that is to end; else the present one.")),
         Act(
-            "move", "Moves a room with its shard, or a conference. With --from STORE --to STORE: a store of the former engine.",
+            "move", "Moves a room with its shard, or a conference. With --from STORE --to STORE: a database of the classic engine.",
             Word("room", isNeeded: false), Flag("--shard", "In place of a room."), Flag("--conference", "In place of a room."), To()),
         Jobs(),
         Bundle(),

@@ -48,7 +48,7 @@ internal static class SettingsVerb
             return await line.TransactAsync(async db =>
             {
                 var changed = await new SettingTable(store, db).OrderAsync(_ => changes).ConfigureAwait(false);
-                await new AuditTable(store, db).WriteAsync(Guid.CreateVersion7(), $"tool of {NodeCall.Who}", "the store", Actions.WordsFor(changes), "done.").ConfigureAwait(false);
+                await new AuditTable(store, db).WriteAsync(Guid.CreateVersion7(), $"tool of {NodeCall.Who}", "the database", Actions.WordsFor(changes), "done.").ConfigureAwait(false);
                 return changed;
             }).ConfigureAwait(false);
         }

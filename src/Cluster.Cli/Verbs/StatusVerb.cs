@@ -9,7 +9,7 @@ namespace ActorCluster.Cli.Verbs;
 internal static class StatusVerb
 {
     public static Command Make() =>
-        StoreOption.Reading(new Command("status", "Shows members, who is out and why, controllers and leases; exits with 1 if no node is up."), RunAsync);
+        StoreOption.Reading(new Command("status", "Shows members, downed nodes with the reason, controllers and leases; exits with 1 if no node is up."), RunAsync);
 
     private static async Task<int> RunAsync(StoreView store, Output output)
     {
@@ -20,7 +20,7 @@ internal static class StatusVerb
         {
             // After the end of all nodes nobody is left to write that down.
             if ((string?)member["status"] != "down" && !await Membership.LifeSigns.HoldsLockAsync(store.Db, store.Address, (long)member["id"]!).ConfigureAwait(false))
-                (member["status"], member["downReason"]) = ("gone", "its process has ended, or has lost the store");
+                (member["status"], member["downReason"]) = ("gone", "its process has ended, or cannot reach the database");
             if ((string?)member["status"] == "up") running.Add((long)member["id"]!);
             member.Remove("id");
         }

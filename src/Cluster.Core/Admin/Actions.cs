@@ -51,7 +51,7 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
     private Deed Drain(string name, TimeSpan? within) => (within is null ? $"undrain {name}" : $"drain {name} within {within}", async () =>
         await (within is { } time ? drains.DrainAsync(name, time) : drains.TakeBackAsync(name)).ConfigureAwait(false) is (false, var reason)
             ? new(false, reason)
-            : new(true, within is null ? $"{name} takes its share again." : $"{name} is being emptied."));
+            : new(true, within is null ? $"{name} accepts work again." : $"{name} is draining."));
 
     private Deed Forget(string name) => ($"forget {name}", async () =>
     {

@@ -18,7 +18,7 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     {
         using var source = await WholeStore.OpenAsync(store).ConfigureAwait(false);
         if (!(await source.TablesAsync().ConfigureAwait(false)).Contains("ac_store"))
-            throw new BackupException($"No node of this engine has used {StoreLocation.Describe(store)}. Name the store of the cluster.");
+            throw new BackupException($"No node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database.");
         var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
         var origin = await StoreOrigin.PlaceOfAsync(source.Db, store).ConfigureAwait(false);
         var server = store.IsPostgres ? await PostgresTools.ExpectVersionOfAsync(source, "pg_dump", cancel).ConfigureAwait(false) : 0;

@@ -17,7 +17,7 @@ internal static class Restore
         Backup backup, StoreAddress store, IReadOnlyList<Migration> schema, CancellationToken cancel)
     {
         if (backup.IsPostgres && backup.Manifest.Schema != store.Schema)
-            throw new BackupException($"The backup is of the PostgreSQL schema {backup.Manifest.Schema}. Name a PostgreSQL store with Search Path={backup.Manifest.Schema}.");
+            throw new BackupException($"The backup is of the PostgreSQL schema {backup.Manifest.Schema}. Specify a PostgreSQL database with Search Path={backup.Manifest.Schema}.");
         if (store.IsPostgres) return await IntoPostgresAsync(backup, store, schema, cancel).ConfigureAwait(false);
         await IntoFileAsync(backup, store, cancel).ConfigureAwait(false);
         return [];
@@ -29,7 +29,7 @@ internal static class Restore
         if (LifeSigns.AnyRunsOnFile(store)) throw Runs(store);
         // A log that is left would be played into the new file.
         if (Array.Find([file, $"{file}-wal", $"{file}-shm", $"{file}-journal"], Path.Exists) is { } taken)
-            throw new BackupException($"{taken} is there, and nothing is written over. Move {file}* away, or name another file.");
+            throw new BackupException($"{taken} already exists and will not be overwritten. Move {file}* elsewhere, or name another file.");
         await backup.VerifyAsync(cancel).ConfigureAwait(false);
         var begun = Path.Combine(Directory.CreateDirectory(Path.GetDirectoryName(file)!).FullName, $"restoring-{Guid.NewGuid():n}");
         try

@@ -330,7 +330,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         var (kind, why) = call.Trouble is { } trouble ? (trouble.Kind, trouble.Text)
             : _life is null ? (HostFailure.Unavailable, "This node is no member yet.")
             : WithoutHosts((call.Message as IRoomMessage)?.Room) is { } nobody ? (HostFailure.Unavailable, nobody)
-            : _node.State == HostState.StoreAway ? (HostFailure.StoreUnavailable, "The store does not answer.")
+            : _node.State == HostState.StoreAway ? (HostFailure.StoreUnavailable, "The database is unavailable.")
             : (HostFailure.Timeout, $"{call.Target} did not answer.");
         call.Fail(kind, $"{why} Given up after {_settings.AskTimeout.TotalSeconds:0.###} s; the call may have taken effect.");
     }

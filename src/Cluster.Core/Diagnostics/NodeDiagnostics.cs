@@ -124,7 +124,7 @@ internal sealed class NodeDiagnostics(
     /// <remarks>Names no entity: the status is open to everybody, and the names of rooms are not.</remarks>
     private static Finding AliveTwice(RegionChecks.Twin twin, List<Life> members) => new(Finding.AliveTwice, IsFault: true,
         $"Entities of {twin.Type} are alive twice, on {members.Find(m => m.Id == twin.First)!.Name} and on {members.Find(m => m.Id == twin.Second)!.Name}. "
-        + (twin.IsSameShard ? "Both nodes begin anew." : "Nodes put them into different shards: give all the same extractor and number of shards."));
+        + (twin.IsSameShard ? "Both nodes restart." : "Nodes put them into different shards: give all the same extractor and number of shards."));
 
     private void BeginAnew(string why) => life.End(new NodeEnd(ExitCodes.Invariant, why, BeginsAnew: true));
 }

@@ -50,7 +50,7 @@ internal sealed class StoreChecks(StoreSession db, StoreAddress store)
             "encoding" =>
                 "The database's encoding is not UTF8, so names, titles and topics with other characters are rejected. Restore a backup into a UTF8 database.",
             "connections" => "PostgreSQL has less than a tenth of its connections left, and rooms that wake need more. Raise max_connections.",
-            var off => $"PostgreSQL has {off} = off, so a power cut loses messages that were acknowledged. Set it to on.",
+            var off => $"PostgreSQL has {off} = off, so a power failure loses messages that were acknowledged. Set it to on.",
         }),
         $"""
         SELECT name FROM unnest(ARRAY['fsync', 'synchronous_commit']) name WHERE current_setting(name) = 'off'

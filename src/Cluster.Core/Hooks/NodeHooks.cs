@@ -28,7 +28,7 @@ internal sealed partial class NodeHooks(HookOptions options, Script script, Acti
     {
         var fault = await script.RunAsync(options.NodeStart, stop: stop).ConfigureAwait(false);
         stop.ThrowIfCancellationRequested();
-        if (fault is not null) throw new ClusterStartException($"Cluster:Hooks:NodeStart has failed: {fault}. Mend it, or remove it.");
+        if (fault is not null) throw new ClusterStartException($"Cluster:Hooks:NodeStart has failed: {fault}. Fix or remove the hook.");
     }
 
     public async Task StopAsync()

@@ -48,7 +48,7 @@ internal sealed class CamServer(Imported imported)
                     [.. _hosts.Zip(words, (host, word) => ($"Descriptions:{host.Name}", (object?)word))]);
                 break;
             case "cam.serverdatepath" or "cam.serverdatapath":
-                imported.Add(key, "a backup goes there each night, with all files that people sent: these lie in the store", ("Backup:Folder", key.Value));
+                imported.Add(key, "a backup goes there each night, including all uploaded files, which are kept in the database", ("Backup:Folder", key.Value));
                 break;
             case "cam.enabledsingleprocessinghost":
                 var name = ForeignKey.Narrow(key.Value);

@@ -44,7 +44,7 @@ internal sealed class Lobster(Imported imported)
                 imported.Add(key, "whether another node takes over a controller that is lost", ("Failover:Enabled", key.Flag));
                 break;
             case "failoveratshutdown":
-                imported.Add(key, "whether it does after a stop in good order", ("Failover:AtShutdown", key.Flag));
+                imported.Add(key, "whether it does after a graceful stop", ("Failover:AtShutdown", key.Flag));
                 break;
             case "reconnectinterval":
                 imported.Add(key, "a link that breaks is made again within a second, and triggers nothing");
@@ -52,11 +52,11 @@ internal sealed class Lobster(Imported imported)
             case ExternalUrl:
                 if (WitnessAddress.Fault(key.Values[0]) is { } fault) throw key.Fault($"is '{WitnessAddress.Shown(key.Values[0])}'; {fault}");
                 imported.Add(
-                    key, "a side of a cut that does not reach it stops; it gets 5 s to answer",
+                    key, "a side of a network partition that does not reach it stops; it gets 5 s to answer",
                     ("Downing:Strategy", "keep-referee"), ("Downing:Witnesses", key.Values[0].Replace(",", "%2C", StringComparison.Ordinal)), ("Downing:Strict", true));
                 break;
             case "proxysettings":
-                imported.Add(key, "the store is the witness, so the proxy can go; an external URL comes before it", ("Downing:Strategy", "lease-majority"));
+                imported.Add(key, "the database is the witness, so the proxy can go; an external URL comes before it", ("Downing:Strategy", "lease-majority"));
                 break;
             case "emailbylogin" or "emailbylogoff" or "emailbylostconnection":
                 var kind = key.Word switch { "emailbylogin" => ClusterEvent.In, "emailbylogoff" => ClusterEvent.Out, _ => ClusterEvent.Lost };

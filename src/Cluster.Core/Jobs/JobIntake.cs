@@ -25,7 +25,7 @@ internal sealed class JobIntake(StoreLine line, Func<Roster> roster, IEnumerable
     public Task AddAsync(NewJob job)
     {
         var wish = new Wish(job);
-        return _wishes.Writer.TryWrite(wish) ? wish.Task : throw new JobException($"This node stops, or {WaitingMax} jobs wait for the store here. Submit it later.", false);
+        return _wishes.Writer.TryWrite(wish) ? wish.Task : throw new JobException($"This node is stopping, or {WaitingMax} jobs are waiting for the database here. Submit it later.", false);
     }
 
     public async Task RunAsync(CancellationToken stop)
@@ -44,7 +44,7 @@ internal sealed class JobIntake(StoreLine line, Func<Roster> roster, IEnumerable
             catch (Exception cause)
             {
                 // Those behind would each wait for their own time-out.
-                foreach (var wish in some.Concat(Next(WaitingMax))) wish.TrySetException(new JobException($"The store does not answer: {cause.Message}", true));
+                foreach (var wish in some.Concat(Next(WaitingMax))) wish.TrySetException(new JobException($"The database is unavailable: {cause.Message}", true));
             }
         }
     }

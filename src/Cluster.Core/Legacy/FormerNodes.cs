@@ -24,11 +24,11 @@ internal sealed class FormerNodes(TimeProvider time)
             if (!_leases.TryGetValue(member.Inc, out var seen))
                 _leases[member.Inc] = seen = (member.Lease, time.GetTimestamp(), leaseLasts - (member.LeaseAge < TimeSpan.Zero ? TimeSpan.Zero : member.LeaseAge));
             if (seen.Lease != member.Lease) throw Lives(member, "it has renewed its lease");
-            if (time.GetElapsedTime(seen.SeenAt) < seen.Patience) waits ??= $"{member.Name} of the former engine may still run; that is settled when its lease of {leaseLasts.TotalSeconds:0} s has ended";
+            if (time.GetElapsedTime(seen.SeenAt) < seen.Patience) waits ??= $"{member.Name} of the classic engine may still run; that is settled when its lease of {leaseLasts.TotalSeconds:0} s has ended";
         }
         return waits;
     }
 
     private static ClusterStartException Lives(FormerMember member, string why) =>
-        new($"{member.Name} of the former engine still runs on this store: {why}. Stop all of its nodes (SIGTERM), then start this one again: it takes their rooms over.");
+        new($"{member.Name} of the classic engine still runs on this database: {why}. Stop all of its nodes (SIGTERM), then start this one again: it takes their rooms over.");
 }

@@ -28,7 +28,7 @@ internal sealed class FormerStore(StoreAddress store, StoreSession db)
         var known = store.IsPostgres ? PostgresVersion : SqliteVersion;
         return version == known ? true : throw new ClusterStartException(string.Create(
             CultureInfo.InvariantCulture,
-            $"The former engine's store in {StoreLocation.Describe(store)} has schema version {version}; this build knows {(version > known ? $"up to {known}. Start the newer release that wrote it" : $"{known}. Start the last release of that engine on it once, which brings it there, and stop it")}."));
+            $"The classic engine's database in {StoreLocation.Describe(store)} has schema version {version}; this build knows {(version > known ? $"up to {known}. Start the newer release that wrote it" : $"{known}. Start the last release of that engine on it once, which brings it there, and stop it")}."));
     }
 
     /// <summary>Nodes that have not been declared down.</summary>

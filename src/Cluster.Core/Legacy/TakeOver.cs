@@ -59,7 +59,7 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
         var former = new FormerStore(store, db);
         if (!await former.IsThereAsync().ConfigureAwait(false)) return null;
         if (await db.CountAsync($"SELECT count(*) FROM (SELECT 1 FROM {store.Table(JournalSchema.Journal)} LIMIT 1) j").ConfigureAwait(false) > 0)
-            throw new ClusterStartException($"{StoreLocation.Describe(store)} holds rooms of the former engine, and others that were written since. Give the former engine's tables a store of their own, without any that begin with ac_.");
+            throw new ClusterStartException($"{StoreLocation.Describe(store)} holds rooms of the classic engine, and others that were written since. Give the classic engine's tables a database of their own, without any that begin with ac_.");
         if (await _nodes.WaitForAsync(await former.MembersAsync().ConfigureAwait(false), await former.LeaseLastsAsync().ConfigureAwait(false), former.HoldsAsync).ConfigureAwait(false) is { } waits) return waits;
 
         var started = Stopwatch.GetTimestamp();
@@ -123,7 +123,7 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
             beside.Clear();
             if (Stopwatch.GetElapsedTime(told) < Pause) continue;
             told = Stopwatch.GetTimestamp();
-            progress(string.Create(CultureInfo.InvariantCulture, $"the former engine's store is taken over: {events:N0} of {total:N0} events"));
+            progress(string.Create(CultureInfo.InvariantCulture, $"migrating the classic engine's database: {events:N0} of {total:N0} events"));
             log.TakesOver(events, total);
         }
         while (current is not null);
@@ -167,7 +167,7 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
     }
 
     private ClusterStartException Damaged(FormerRow row, string why, Exception? cause = null) => new(
-        string.Create(CultureInfo.InvariantCulture, $"The former engine's store in {StoreLocation.Describe(store)} is damaged at event {row.Seq} of {row.Entity}: {why.TrimEnd('.')}. Nothing was taken over. Restore a backup that its tool finds sound (actorcluster check)."),
+        string.Create(CultureInfo.InvariantCulture, $"The classic engine's database in {StoreLocation.Describe(store)} is damaged at event {row.Seq} of {row.Entity}: {why.TrimEnd('.')}. Nothing was migrated. Restore a backup that its tool finds sound (actorcluster check)."),
         cause);
 
     /// <summary>By what the database counts, not by what was counted on the way.</summary>
@@ -183,7 +183,7 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
                 (SELECT count(*) FROM {store.Table(JournalSchema.Snapshots)}), (SELECT count(*) FROM (SELECT * FROM there EXCEPT SELECT * FROM here) d)
             """).ConfigureAwait(false);
         if (found is not [var f] || f != (entities, entities, events, entities, 0))
-            throw new ClusterStartException($"The former engine's store in {StoreLocation.Describe(store)} was not taken over whole: of {entities} entities with {events} events, the database finds {found[0]}. Nothing was changed. Check memory and disk, and tell us.");
+            throw new ClusterStartException($"The classic engine's database in {StoreLocation.Describe(store)} was not migrated completely: of {entities} entities with {events} events, the database finds {found[0]}. Nothing was changed. Check memory and disk, and tell us.");
     }
 
     /// <summary>A new database must hold all of Unicode. One of the former engine is taken as it is.</summary>

@@ -62,14 +62,14 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
             await back.CancelAsync().ConfigureAwait(false);
             await telling.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             _failures.Clear();
-            chronicle.Tell(ClusterEvent.New(ClusterEvent.Store, node, $"The store answers {node} again, after {Stopwatch.GetElapsedTime(since).TotalSeconds:0} s"));
+            chronicle.Tell(ClusterEvent.New(ClusterEvent.Store, node, $"The database is available to {node} again, after {Stopwatch.GetElapsedTime(since).TotalSeconds:0} s"));
             await Task.Delay(options.Pause, stop).ConfigureAwait(false);
             since = Stopwatch.GetTimestamp();
         }
 
         // Failed writes and damage are seen only by the nodes that meet them, so each of those tells.
         string? Trouble() => life.StoreFault is { } fault
-            ? $"The store does not answer {node}: {OneLine.Of(fault)}"
+            ? $"The database is unavailable to {node}: {OneLine.Of(fault)}"
             : line.Store.Health.Findings().Select(finding => $"{node}: {OneLine.Of(finding.Text)}").FirstOrDefault();
     }
 

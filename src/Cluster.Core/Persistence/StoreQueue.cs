@@ -46,7 +46,7 @@ internal sealed class StoreQueue
         if (taken.FindAll(w => w.IsGivenUp) is { Count: > 0 } late)
         {
             taken.RemoveAll(late.Contains);
-            foreach (var write in late) write.Failure = new OperationCanceledException("Whoever waited for it has given up.");
+            foreach (var write in late) write.Failure = new OperationCanceledException("The caller has stopped waiting for the write.");
             Tell(late); // The next life of the same actor waits for its end.
         }
         return taken;

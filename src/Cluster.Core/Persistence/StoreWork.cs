@@ -61,7 +61,7 @@ internal sealed class EventsWork(string id, IReadOnlyList<JournalEntry> entries,
 
     /// <summary>Another owner has written in its place.</summary>
     public void Conflicts() =>
-        Failure = new JournalConflictException($"{Id}: event {Entries[0].Seq} is not the next one of the journal; the actor lives elsewhere, or its journal went back.");
+        Failure = new JournalConflictException($"{Id}: event {Entries[0].Seq} is not the next one of the journal; the actor is running elsewhere, or its journal has lost events.");
 }
 
 /// <summary>Statements that are committed together or not at all.</summary>

@@ -10,6 +10,6 @@ internal sealed class ConferencePlacement(IMediaRooms rooms) : IConferencePlacem
         ArgumentException.ThrowIfNullOrWhiteSpace(conference);
         if (people is { } given) ArgumentOutOfRangeException.ThrowIfLessThan(given, 1, nameof(people));
         try { return await rooms.ExplainAsync(new PlacementRequest(conference, people)).ConfigureAwait(false); }
-        catch (StoreUnavailableException away) { throw new IOException($"The store does not answer: {away.Message}", away); }
+        catch (StoreUnavailableException away) { throw new IOException($"The database is unavailable: {away.Message}", away); }
     }
 }

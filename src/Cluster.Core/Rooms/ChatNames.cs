@@ -61,7 +61,7 @@ internal static class ChatNames
     public static string Text(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
-        return HasHalfPair(text) ? throw new ArgumentException("The text has half a surrogate pair, which is no character; cut texts between characters.", nameof(text)) : text;
+        return HasHalfPair(text) ? throw new ArgumentException("The text has half a surrogate pair, which is no character; split text only between characters.", nameof(text)) : text;
     }
 
     /// <summary>The text, if a title, topic or status may be it: databases take no control characters.</summary>

@@ -42,7 +42,7 @@ internal sealed class HostException(HostFailure kind, string message) : Exceptio
     /// <summary>For an error of the database: final where a retry cannot help.</summary>
     public static HostException OfStore(Exception cause) => StoreErrors.Permanent(cause) is { } why
         ? new HostException(HostFailure.Faulted, why)
-        : new HostException(HostFailure.StoreUnavailable, $"The store does not answer: {cause.Message}");
+        : new HostException(HostFailure.StoreUnavailable, $"The database is unavailable: {cause.Message}");
 
     /// <summary>Awaits a call as a readiness probe; null if it was answered.</summary>
     public static async Task<ProbeFailure?> ProbeAsync(Task call)

@@ -29,7 +29,7 @@ internal sealed record Rejection(string Code, string Message)
     {
         ArgumentNullException.ThrowIfNull(text, parameter);
         return ChatNames.HasHalfPair(text)
-            ? Invalid(parameter, $"The {parameter} has half a surrogate pair, which is no character; cut texts between characters.")
+            ? Invalid(parameter, $"The {parameter} has half a surrogate pair, which is no character; split text only between characters.")
             : null;
     }
 }

@@ -201,7 +201,7 @@ internal abstract partial class RoomActor : UntypedPersistentActor
     /// <summary>Why nothing is taken in now. A write that fails would end the room: while the store is away it begins none, and serves as soon as the store is back.</summary>
     private RoomFailure? Hindrance =>
         _leaving is not null ? _leaving
-        : _journal.IsAway() ? new RoomFailure(HostFailure.StoreUnavailable, "The store does not answer.")
+        : _journal.IsAway() ? new RoomFailure(HostFailure.StoreUnavailable, "The database is unavailable.")
         : _pending.Count + _unsure.Count + _comparing.Count >= PendingMax ? new RoomFailure(HostFailure.Busy, $"{_called} has {PendingMax} unanswered calls. Repeat it later.")
         : null;
 
@@ -300,7 +300,7 @@ internal abstract partial class RoomActor : UntypedPersistentActor
         else if (read.Seq < read.Snapshot)
         {
             // The next life would read the same snapshot: to say so ends the matter, to begin anew would never.
-            Leave(new RoomFailure(HostFailure.Faulted, $"{_called} has a snapshot of event {read.Snapshot}, but its journal ends at {read.Seq}: the store has lost events."));
+            Leave(new RoomFailure(HostFailure.Faulted, $"{_called} has a snapshot of event {read.Snapshot}, but its journal ends at {read.Seq}: the database has lost events."));
             Log.Error("{0}", _leaving!.Text);
             Self.Tell(StopRoom.Instance);
             return;

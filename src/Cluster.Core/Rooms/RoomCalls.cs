@@ -24,7 +24,7 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 1_000);
         return await Told(host.ReadAsync(room, after, limit), isQuestion: true, cancel).ConfigureAwait(false)
-            ?? throw new ChatRoomException("The history cannot be read: the store does not answer.", mayHaveTakenEffect: false, isTransient: true);
+            ?? throw new ChatRoomException("The history cannot be read: the database is unavailable.", mayHaveTakenEffect: false, isTransient: true);
     }
 
     /// <summary>What happens in a room behind a sequence, as it happens; null begins now.</summary>

@@ -40,7 +40,7 @@ internal sealed class RoomMemory(IRoomRules rules)
         switch (_window.Find(id, out var executed))
         {
             case CommandKnowledge.Repeat when after != IRoomHost.Unordered && executed.Mark != 0 && executed.Mark != command.Mark:
-                return new RoomTurn(null, null, new RoomFailure(HostFailure.IdUsed, $"Command {id.Sequence} was another one. This client shares its token with a second one; connect anew without it."), IsSure: true);
+                return new RoomTurn(null, null, new RoomFailure(HostFailure.IdUsed, $"Command {id.Sequence} was another one. This client shares its token with a second one; reconnect without the token."), IsSure: true);
             case CommandKnowledge.Repeat:
                 // Whether he is still a member must be sure: it opens the room's stream to him.
                 return command is JoinCommand or CreateCommand

@@ -70,7 +70,7 @@ internal sealed class RoomRelayDriver : IDisposable
     public Task<long> SharedAsync(string room, long after, long at, RoomStanding standing) => RoomRewind.FindAsync(after, at, standing, async seq =>
     {
         var page = await PageAsync(room, seq - 1, 1, seq).ConfigureAwait(false)
-            ?? throw new HostException(HostFailure.StoreUnavailable, "The store does not answer.");
+            ?? throw new HostException(HostFailure.StoreUnavailable, "The database is unavailable.");
         return page is [var item] && item.Seq == seq ? item.AtUnixMs : null;
     });
 

@@ -38,8 +38,8 @@ internal sealed class GatewayNode(
     {
         _ when node.End is null && Findings is [{ IsFault: true } fault, ..] => new NodeReadiness(false, fault.Text),
         HostState.Serving => new NodeReadiness(true, Findings is [var warning, ..] ? $"ready, but: {warning.Text}" : "ready"),
-        HostState.StoreAway => new NodeReadiness(false, $"the store is out of reach ({node.Life?.StoreFault})"),
-        _ when node.End is { } end => new NodeReadiness(false, $"this life has ended: {end.Reason}"),
+        HostState.StoreAway => new NodeReadiness(false, $"the database is unavailable ({node.Life?.StoreFault})"),
+        _ when node.End is { } end => new NodeReadiness(false, $"this incarnation has ended: {end.Reason}"),
         _ when node.WaitsFor is { } reason => new NodeReadiness(false, $"joining: {reason}"),
         _ => new NodeReadiness(false, node.IsStopping ? "the node is stopping" : "joining: not up yet"),
     };

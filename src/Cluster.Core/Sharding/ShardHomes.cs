@@ -33,8 +33,8 @@ internal sealed class ShardHomes(StoreAddress store, EventWriter chronicle)
         : before is null ? "the node had the fewest shards for its capacity"
         : roster.Find(before.Life) switch
         {
-            null => $"{before.Node} is out",
-            { State: LifeState.Out } gone => $"{before.Node} is out: {gone.Why}",
+            null => $"{before.Node} is down",
+            { State: LifeState.Out } gone => $"{before.Node} is down: {gone.Why}",
             { Mode: NodeMode.FrontEnd } => $"{before.Node} is a front end",
             { EmptyBy: not null } => $"{before.Node} drains",
             _ => $"{before.Node} had more than its share, or was stopping",

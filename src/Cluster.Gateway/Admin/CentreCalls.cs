@@ -54,7 +54,7 @@ internal static class CentreCalls
         catch (Exception cause) when (cause is ArgumentException or StoreUnavailableException or JobException or HostException)
         {
             var status = cause is ArgumentException ? StatusCodes.Status400BadRequest : StatusCodes.Status503ServiceUnavailable;
-            await AnswerAsync(context, status, new Outcome(false, cause is StoreUnavailableException ? $"The store does not answer: {cause.Message}" : cause.Message)).ConfigureAwait(false);
+            await AnswerAsync(context, status, new Outcome(false, cause is StoreUnavailableException ? $"The database is unavailable: {cause.Message}" : cause.Message)).ConfigureAwait(false);
         }
     }
 }

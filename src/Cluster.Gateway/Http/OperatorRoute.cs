@@ -36,7 +36,7 @@ internal static class OperatorRoute
     public static async Task<T> AuditedAsync<T>(HttpContext context, string what, Func<Task<T>> act, Func<T, Outcome> outcomeOf, Func<string, T> notDone)
     {
         try { return await (context.RequestServices.GetService<Audit>()?.RunAsync(Who(context, UserOf(context)), what, act, outcomeOf) ?? act()).ConfigureAwait(false); }
-        catch (StoreUnavailableException away) { return notDone($"The store does not answer: {away.Message} Ask again; a repeat does no harm."); }
+        catch (StoreUnavailableException away) { return notDone($"The database is unavailable: {away.Message} It is safe to retry."); }
     }
 
     /// <summary>Null when it is no such object, or too long.</summary>

@@ -83,7 +83,7 @@ internal abstract record ClientFrame
         }
         catch (InvalidOperationException)
         {
-            return new BadCommand(id, "The command holds half of a surrogate pair, which is no text; cut texts between characters.");
+            return new BadCommand(id, "The command holds half of a surrogate pair, which is no text; split text only between characters.");
         }
     }
 

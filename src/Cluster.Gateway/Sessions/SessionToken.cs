@@ -40,7 +40,7 @@ internal sealed class SessionToken(Func<ImmutableArray<string>> secrets)
         else if (Encoding.UTF8.GetString(said.AsSpan(FixedBytes)) != user)
             reason = $"The token was issued to another user than {user}; connect again without a token.";
         else if (BinaryPrimitives.ReadInt64BigEndian(said.AsSpan(17)) < now.ToUnixTimeMilliseconds())
-            reason = "The session was away for more than an hour; connect again without a token.";
+            reason = "The session was disconnected for more than an hour; connect again without a token.";
         else
             return new ClientId(BinaryPrimitives.ReadUInt128BigEndian(said.AsSpan(1)));
         return null;

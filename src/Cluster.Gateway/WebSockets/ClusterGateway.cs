@@ -196,7 +196,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private void Tick()
     {
         var now = Now;
-        var unfit = _node.IsStranded ? "This node has lost the store and other nodes." : _node.IsBackEnd ? "This node is a back end now." : null;
+        var unfit = _node.IsStranded ? "This node cannot reach the database or other nodes." : _node.IsBackEnd ? "This node is a back end now." : null;
         foreach (var (session, _) in _sessions)
         {
             if (unfit is not null) _ = SendAwayAsync(session, unfit);

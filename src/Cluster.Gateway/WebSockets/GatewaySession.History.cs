@@ -61,7 +61,7 @@ internal sealed partial class GatewaySession
             var read = await (page.IsBackwards ? BackwardsAsync(command, page) : ForwardsAsync(command, page, access.Head)).ConfigureAwait(false);
             return read is not null
                 ? HistoryPage(command, page, Readable(read, page, access), access.Head)
-                : Remembered(command) ?? ServerFrames.Error(command.Id, "StoreUnavailable", "The store is out of reach; ask again.", retry: true);
+                : Remembered(command) ?? ServerFrames.Error(command.Id, "StoreUnavailable", "The database is unavailable; try again.", retry: true);
         }
         catch (InvalidDataException unreadable)
         {

@@ -11,7 +11,7 @@ internal sealed class Meters : IDisposable
 
     public Meters()
     {
-        _calls = Seconds("room.call.duration", "From a command to a room until its answer, with repeats.", [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]);
+        _calls = Seconds("room.call.duration", "From a command to a room until its reply, including retries.", [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]);
         _jobs = Seconds("job.duration", "Attempts of jobs, by the state that follows.", [0.01, 0.1, 1, 10, 60, 600, 3_600]);
     }
 

@@ -37,6 +37,6 @@ internal sealed class ControllerClient(NodeState node, ControllerRegistry contro
         var now = host.Rows.FirstOrDefault(r => r.Name == name);
         return new SwitchResult(false, now?.Token ?? 0, isWritten
             ? $"{name} has not ended on {now?.Node} within {host.SwitchWithin.TotalSeconds:0} s. It goes to {to} as soon as it has."
-            : "The store does not answer; look at the status before you ask again.");
+            : "The database is unavailable; check the status before you retry.");
     }
 }

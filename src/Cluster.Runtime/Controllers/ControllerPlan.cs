@@ -48,8 +48,8 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
     /// <param name="roster">The members' rows.</param>
     public string WhyTo(Life taker, ControllerRow row, Roster roster) =>
         row.Token == 0 ? "it was the first that could run it"
-        : row.Wanted == taker.Name ? (Hosts.IsEmpty && taker.Mode == NodeMode.Controller ? "it is in controller mode" : "it was switched, given back, or its node is emptied")
+        : row.Wanted == taker.Name ? (Hosts.IsEmpty && taker.Mode == NodeMode.Controller ? "it is in controller mode" : "it was switched, given back, or its node is draining")
         : row.Life == 0 ? "its node had stopped, or could not start it"
-        : roster.Find(row.Life) is { State: LifeState.Out } former ? $"{former.Name} is out: {former.Why}"
+        : roster.Find(row.Life) is { State: LifeState.Out } former ? $"{former.Name} is down: {former.Why}"
         : $"{row.Node} did not renew its term";
 }

@@ -51,12 +51,12 @@ internal sealed class LeaseRenewer
         {
             if (!wish.Takes) Forget(wish.Lease);
             if (_ended.IsCompleted) throw new LeaseException("The actor system has ended.");
-            if (_wishes.Count >= WishesMax) throw new LeaseException($"{WishesMax} calls wait for the store already. Repeat it later.");
+            if (_wishes.Count >= WishesMax) throw new LeaseException($"{WishesMax} calls are already waiting for the database. Retry later.");
             _wishes.Enqueue(wish);
         }
         Wake();
         var within = wish.Lease.TimeoutSettings.OperationTimeout;
-        using var late = new Timer(_ => wish.Answer.TrySetException(new LeaseTimeoutException($"The store has not answered within {within}.")), null, within, Timeout.InfiniteTimeSpan);
+        using var late = new Timer(_ => wish.Answer.TrySetException(new LeaseTimeoutException($"The database has not answered within {within}.")), null, within, Timeout.InfiniteTimeSpan);
         return await wish.Answer.Task.ConfigureAwait(false);
     }
 
@@ -120,7 +120,7 @@ internal sealed class LeaseRenewer
         var kept = await table.RenewAsync(due).ConfigureAwait(false);
         lock (_lock)
         {
-            Lose(hold => kept.GetValueOrDefault(hold.Lease.LeaseName) != hold.Token, "the store has it for somebody else");
+            Lose(hold => kept.GetValueOrDefault(hold.Lease.LeaseName) != hold.Token, "the database lists another holder");
             foreach (var (name, hold) in _holds.Where(h => h.Value.IsSure).ToList()) _holds[name] = hold with { AskedAt = askedAt, Lock = life };
         }
     }
@@ -136,7 +136,7 @@ internal sealed class LeaseRenewer
             foreach (var wish in wishes)
             {
                 var hold = taken.TryGetValue(wish.Lease.LeaseName, out var token) ? new LeaseHold(wish.Lease, token, askedAt, life, wish.Lost) : null;
-                if (hold is { IsSure: false }) wish.Answer.TrySetException(new LeaseTimeoutException("The store took longer than the lease lasts."));
+                if (hold is { IsSure: false }) wish.Answer.TrySetException(new LeaseTimeoutException("The database took longer than the lease lasts."));
                 // The row of one who has given up is not renewed, and runs out.
                 else if (wish.Answer.TrySetResult(hold is not null || !wish.Takes) && hold is not null) _holds[wish.Lease.LeaseName] = hold;
             }

@@ -43,7 +43,7 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
     {
         Node.Meters.Show(
             "node.serving", "node", "1 while this node is a member and reaches the database.", () => Node.State == HostState.Serving ? 1 : 0);
-        Node.Meters.Show("members.heard", "node", "Members that this node hears, itself included.", () => life.Roster.In.Count(life.IsHeard));
+        Node.Meters.Show("members.heard", "node", "Members that this node can reach, itself included.", () => life.Roster.In.Count(life.IsHeard));
     }
 
     public override async Task StoppedAsync()

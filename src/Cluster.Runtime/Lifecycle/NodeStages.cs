@@ -199,7 +199,7 @@ internal sealed class NodeStages
         {
             // Another member may tell this node that it is down before it has read its row.
             if (_node.End is null && shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason)
-                EndWith(new NodeEnd(ExitCodes.Down, "other members declared it out while it lived", BeginsAnew: true));
+                EndWith(new NodeEnd(ExitCodes.Down, "other members downed it while it was running", BeginsAnew: true));
             await StopServingAsync().ConfigureAwait(false);
             return Akka.Done.Instance;
         });

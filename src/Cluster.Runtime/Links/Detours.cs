@@ -99,7 +99,7 @@ internal sealed partial class Detours(NodeLife life, LinkWays ways, LinkTranspor
         foreach (var link in transport.Links.Where(l => l.IsDetour && Leads(l, detour.To))) link.HangUp();
     }
 
-    private string TextOf(Detour detour) => $"{life.Self.Name} reaches {detour.To.Name} only through {detour.Through.Name}. Mend the network between the two before you stop that node.";
+    private string TextOf(Detour detour) => $"{life.Self.Name} reaches {detour.To.Name} only through {detour.Through.Name}. Fix the network between the two before you stop that node.";
 
     private static bool Leads(Link link, Life to) => LinkWays.KeyOf(link.RemoteAddress) == LinkWays.KeyOf(At(to));
 

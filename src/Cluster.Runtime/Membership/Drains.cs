@@ -33,7 +33,7 @@ internal sealed class Drains(NodeState node, TimeProvider time) : IDrains
         }
         catch (StoreUnavailableException away)
         {
-            return new DrainAnswer(false, $"The store does not answer: {away.Message} Ask again; a repeat does no harm.");
+            return new DrainAnswer(false, $"The database is unavailable: {away.Message} It is safe to retry.");
         }
         finally
         {

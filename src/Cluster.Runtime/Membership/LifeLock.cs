@@ -26,7 +26,7 @@ internal sealed class LifeLock : IDisposable
         taken._ended.Token.Register(file.Dispose);
         if (!IsFileFree(store, life)) return taken;
         taken.Dispose();
-        throw new IOException($"{SqliteMembershipTable.FolderOf(store)} is on a file system that keeps no locks. Put the store on a local disk.");
+        throw new IOException($"{SqliteMembershipTable.FolderOf(store)} is on a file system that keeps no locks. Put the database on a local disk.");
     }
 
     /// <summary>On SQLite: whether a life has ended.</summary>

@@ -146,7 +146,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0)
             return (await ReadAsync(db).ConfigureAwait(false)).Find(Self.Id) is { State: LifeState.In } entered && entered.Cluster == cluster;
         await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1, secret_mark = @mark", ("mark", secretMark)).ConfigureAwait(false);
-        await new EventTable(Store, db).AddAsync(new($"in-{Self.Id}", ClusterEvent.In, Self.Name, $"{Self.Name} is in")).ConfigureAwait(false);
+        await new EventTable(Store, db).AddAsync(new($"in-{Self.Id}", ClusterEvent.In, Self.Name, $"{Self.Name} has joined")).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
@@ -157,7 +157,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
         if (await IsStillAsync(db, mustBeIn: true).ConfigureAwait(false))
-            await new EventTable(Store, db).AddAsync(new($"out-{Self!.Id}", ClusterEvent.Out, Self.Name, $"{Self.Name} is out: {why}")).ConfigureAwait(false);
+            await new EventTable(Store, db).AddAsync(new($"out-{Self!.Id}", ClusterEvent.Out, Self.Name, $"{Self.Name} is down: {why}")).ConfigureAwait(false);
         if (await db.RunAsync($"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state <> 'Out'",
             ("why", why), ("id", Self!.Id)).ConfigureAwait(false) > 0)
             await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);

@@ -125,7 +125,7 @@ internal sealed class NodeLife : IAsyncDisposable
     public void Shunned(Address by)
     {
         if (MissesStore && !_leaving && _roster.In.FirstOrDefault(l => l.Address == by.ToString()) is { } member)
-            End(new NodeEnd(ExitCodes.Down, $"it has lost the store, and {member.Name} goes on without it", BeginsAnew: true));
+            End(new NodeEnd(ExitCodes.Down, $"it cannot reach the database, and {member.Name} continues without it", BeginsAnew: true));
     }
 
     /// <summary>From now on this life judges nobody: its own links are about to end.</summary>
@@ -244,8 +244,8 @@ internal sealed class NodeLife : IAsyncDisposable
     /// <summary>Why this life is over by the store's word; null while it is not.</summary>
     private NodeEnd? Gone(Roster roster) => roster.Find(Self.Id) switch
     {
-        null => new NodeEnd(ExitCodes.Down, "the store does not know this life any more", BeginsAnew: true),
-        { State: LifeState.Out } me => new NodeEnd(ExitCodes.Down, $"it was declared out while it lived: {me.Why}", BeginsAnew: true),
+        null => new NodeEnd(ExitCodes.Down, "the database no longer lists this incarnation", BeginsAnew: true),
+        { State: LifeState.Out } me => new NodeEnd(ExitCodes.Down, $"it was downed while it was running: {me.Why}", BeginsAnew: true),
         { State: LifeState.In or LifeState.Founding } me when me.Cluster != roster.Cluster => new NodeEnd(ExitCodes.Down, "another cluster has taken the place of its own", BeginsAnew: true),
         _ => null,
     };
@@ -285,7 +285,7 @@ internal sealed class NodeLife : IAsyncDisposable
         foreach (var life in roster.Lives.Where(l => l.State == LifeState.Out && _roster.Find(l.Id) is { State: not LifeState.Out }))
         {
             _log.IsOut(life.Why == InGoodOrder ? LogLevel.Information : LogLevel.Warning, life.Name, life.Why);
-            Decisions = [.. Decisions.TakeLast(DecisionsKept - 1), $"{life.Name} is out: {life.Why}"];
+            Decisions = [.. Decisions.TakeLast(DecisionsKept - 1), $"{life.Name} is down: {life.Why}"];
             if (OutReasons.ReadsNothing(life.Why)) _departures.Ended(life);
         }
         return roster;
@@ -332,7 +332,7 @@ internal sealed class NodeLife : IAsyncDisposable
         }
         _storeFault = away.Message;
         if (_times.StoreMissedMax > TimeSpan.Zero && Stopwatch.GetElapsedTime(_storeAwaySince) > _times.StoreMissedMax)
-            End(new NodeEnd(ExitCodes.StoreMissed, $"the store has not answered for {_times.StoreMissedMax} (Cluster:Node:FrozenMax): {away.Message}", BeginsAnew: false));
+            End(new NodeEnd(ExitCodes.StoreMissed, $"the database has been unavailable for {_times.StoreMissedMax} (Cluster:Node:FrozenMax): {away.Message}", BeginsAnew: false));
         return isFirst ? BeatInDoubt : BeatOfWhoeverStarts; // Rooms refuse until this has found the store again.
     }
 

@@ -8,22 +8,22 @@ internal static partial class NodeLog
     [LoggerMessage(1001, LogLevel.Information, "Node {Name} starts on {Store}, links at {Address}")]
     public static partial void Starts(this ILogger log, string name, string store, string address);
 
-    [LoggerMessage(1002, LogLevel.Information, "Node {Name} is in, with {Members}")]
+    [LoggerMessage(1002, LogLevel.Information, "Node {Name} has joined the cluster, with {Members}")]
     public static partial void IsIn(this ILogger log, string name, string members);
 
     [LoggerMessage(1003, LogLevel.Warning, "The start waits: {Reason}")]
     public static partial void Waits(this ILogger log, string reason);
 
-    [LoggerMessage(EventId = 1004, Message = "{Name} is out: {Reason}")]
+    [LoggerMessage(EventId = 1004, Message = "{Name} is down: {Reason}")]
     public static partial void IsOut(this ILogger log, LogLevel level, string name, string reason);
 
-    [LoggerMessage(1005, LogLevel.Warning, "The store does not answer: {Reason}")]
+    [LoggerMessage(1005, LogLevel.Warning, "The database is unavailable: {Reason}")]
     public static partial void StoreAway(this ILogger log, string reason);
 
-    [LoggerMessage(1006, LogLevel.Information, "The store answers again, after {Seconds:0.0} s")]
+    [LoggerMessage(1006, LogLevel.Information, "The database is available again, after {Seconds:0.0} s")]
     public static partial void StoreBack(this ILogger log, double seconds);
 
-    [LoggerMessage(1007, LogLevel.Warning, "This life ends: {Reason}")]
+    [LoggerMessage(1007, LogLevel.Warning, "This node incarnation is ending: {Reason}")]
     public static partial void Ends(this ILogger log, string reason);
 
     [LoggerMessage(1008, LogLevel.Critical, "{Reason}")]
@@ -32,7 +32,7 @@ internal static partial class NodeLog
     [LoggerMessage(1009, LogLevel.Critical, "The node's own loop failed; the node ends")]
     public static partial void Failed(this ILogger log, Exception cause);
 
-    [LoggerMessage(1010, LogLevel.Information, "{Key} is a setting of the former engine and means nothing here; it can go")]
+    [LoggerMessage(1010, LogLevel.Information, "{Key} is a setting of the classic engine and has no effect here; you can remove it")]
     public static partial void Ignored(this ILogger log, string key);
 
     [LoggerMessage(1012, LogLevel.Warning, "The witness {Witness} does not count: {Answer}")]
@@ -47,10 +47,10 @@ internal static partial class NodeLog
     [LoggerMessage(1016, LogLevel.Information, "The imported {Key} becomes {Became}: {Why}")]
     public static partial void Imported(this ILogger log, string key, string became, string why);
 
-    [LoggerMessage(1017, LogLevel.Error, "Work in the node's background has failed, and begins again")]
+    [LoggerMessage(1017, LogLevel.Error, "Work in the node's background has failed and is restarted")]
     public static partial void DutyFailed(this ILogger log, Exception cause);
 
-    [LoggerMessage(1014, LogLevel.Information, "The node could not be examined this time: {Reason}")]
+    [LoggerMessage(1014, LogLevel.Information, "The diagnostics could not run this time: {Reason}")]
     public static partial void NotExamined(this ILogger log, string reason);
 
     [LoggerMessage(1018, LogLevel.Warning, "The member at {Address} has no row in this node's database and is downed. Its Cluster:Store probably names a copy")]

@@ -42,7 +42,7 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
         _lock = Take(Self!.Id, FileMode.OpenOrCreate);
         try { Take(Self.Id, FileMode.Open).Dispose(); }
         catch (IOException) { return Task.CompletedTask; }
-        throw new ClusterStartException($"{_folder} is on a file system that keeps no locks, by which nodes see who lives. Put the file of Cluster:Store:Sqlite on a local disk.");
+        throw new ClusterStartException($"{_folder} is on a file system that keeps no locks, which nodes need to detect crashes. Put the file of Cluster:Store:Sqlite on a local disk.");
     }
 
     protected override void Release()

@@ -25,7 +25,7 @@ internal sealed class Entering(Cluster cluster, MembershipTable place, Life self
             {
                 // One that has ended is declared out in less time.
                 _missesSince ??= now;
-                return now - _missesSince < times.SilentAfter + times.LostAfter ? default : Ends(ExitCodes.Down, $"{other.Name} is a member by the store's word and is not heard here: there is another cluster");
+                return now - _missesSince < times.SilentAfter + times.LostAfter ? default : Ends(ExitCodes.Down, $"{other.Name} is a member according to the database but is unreachable from here: there is another cluster");
             }
             if (settings.DifferenceTo(roster.Settings) is { } difference) return Ends(ExitCodes.Refused, difference);
         }

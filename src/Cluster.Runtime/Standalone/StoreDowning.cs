@@ -78,7 +78,7 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
             // Nothing fences the actors of a plain system, and whoever is not heard may have the store.
             if (unheard.Count > 0 && Stopwatch.GetElapsedTime(_life?.ReadAt ?? started) >= _times.LostAfter)
             {
-                _log.Ends($"it has lost both the store and {unheard[0].Address}, so others may go on without it");
+                _log.Ends($"it can reach neither the database nor {unheard[0].Address}, so others may continue without it");
                 Stop();
                 return;
             }

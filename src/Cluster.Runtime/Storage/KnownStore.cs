@@ -27,7 +27,7 @@ internal sealed class KnownStore(string data, StoreAddress store)
         if (Read() is not { } known || known.StartsWith(id, StringComparison.Ordinal)) return;
         throw new ClusterStartException(
             ExitCodes.StoreMismatch,
-            $"{StoreLocation.Describe(store)} is not the store that this node has used before ({known[(known.IndexOf(' ', StringComparison.Ordinal) + 1)..]}). Correct Cluster:Store; if the store was changed or made anew on purpose, delete {_path}.");
+            $"{StoreLocation.Describe(store)} is not the database that this node has used before ({known[(known.IndexOf(' ', StringComparison.Ordinal) + 1)..]}). Correct Cluster:Store; if the database was changed or recreated on purpose, delete {_path}.");
     }
 
     /// <summary>Keeps it for the next start. A full disk costs the check, not the service.</summary>

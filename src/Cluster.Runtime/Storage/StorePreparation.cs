@@ -64,7 +64,7 @@ internal static class StorePreparation
             {
                 if (Refusal(store, cause) is { } refusal) throw new ClusterStartException(refusal, cause);
                 waits(cause is SqliteException { SqliteErrorCode: Busy }
-                    ? $"another process holds {PathOf(store)}; a node that takes over a former store may need a minute"
+                    ? $"another process holds {PathOf(store)}; a node that migrates a classic engine's database may need a minute"
                     : cause is PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction }
                         ? $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnly}"
                     : cause is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable }

@@ -66,7 +66,7 @@ public sealed class OperatorTests(ITestOutputHelper output)
         await new[] { ann, bob }.SetAsync("Failover:Enabled=false");
         await ann.CrashAsync();
         await bob.ServesWithAsync();
-        await bob.ShowsAsync("decisions", "decision inputs", "ann is lost: its process has ended, says bob its lock in the store was free");
+        await bob.ShowsAsync("decisions", "decision inputs", "ann is lost: its process has ended, says bob its lock in the database was free");
         await bob.ShowsAsync(Controllers, Why, "it waits for ann");
         await bob.DoAsync("switch", "to=bob");
         await bob.ShowsAsync(Controllers, Why, "bob it was switched");

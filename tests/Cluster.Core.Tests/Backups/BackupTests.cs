@@ -31,7 +31,7 @@ public sealed class BackupTests(ITestOutputHelper output)
             await node.ShowsAsync("audit", "what", $"backup to {backup}");
             await RefusedAsync("Stop all its nodes first", "restore", backup, "--store", store);
             await node.StopAsync();
-            await RefusedAsync("nothing is written over", "restore", backup, "--store", store);
+            await RefusedAsync("will not be overwritten", "restore", backup, "--store", store);
 
             leftOut.Add((await ToolTests.JsonAsync("restore", backup, "--store", store = next))["leftOut"]!.ToJsonString());
 

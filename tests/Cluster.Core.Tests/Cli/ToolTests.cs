@@ -25,7 +25,7 @@ public sealed class ToolTests(ITestOutputHelper output)
     [InlineData("jobs submit announce --typo", "there is no flag --typo")]
     [InlineData("nodes --secret-file nowhere", "nowhere cannot be read")]
     [InlineData("check --store sqlite:nowhere.db", "nowhere.db cannot be read")]
-    [InlineData("check --store Host=db;Password=secret", "a store is sqlite:FILE")]
+    [InlineData("check --store Host=db;Password=secret", "specify the database as sqlite:FILE")]
     public async Task What_cannot_be_is_refused_in_one_line(string words, string why)
     {
         var (code, said) = await RunAsync(words.Split(' '));

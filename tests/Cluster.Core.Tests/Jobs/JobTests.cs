@@ -83,7 +83,7 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         var (jobs, job) = (ann.Get<IJobs>(), await RunningAsync(ann.Get<IJobs>(), "waits once"));
         ann.CutStore();
         await Assert.ThrowsAsync<JobException>(() => jobs.SubmitAsync(Kind));
-        await _net.NotedAsync("The store does not answer");
+        await _net.NotedAsync("The database is unavailable");
         ann.HealStore();
         await ann.ServesWithAsync();
         await RunAsync(jobs, "");

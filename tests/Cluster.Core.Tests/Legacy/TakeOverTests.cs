@@ -25,7 +25,7 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
 
         Assert.Equal(store.Held.Rooms.Select(r => $"room/{Shown(store, r)}|{r.Seq}").Order(StringComparer.Ordinal), store.Read("SELECT persistence_id, max(sequence_number) FROM ac_journal GROUP BY persistence_id").Order(StringComparer.Ordinal));
         foreach (var room in store.Held.Rooms) await RequireWholeAsync(store, room);
-        Assert.Single(store.Log, line => line.Contains($"{store.Held.Rooms.Length} rooms with {store.Held.Rooms.Sum(r => r.Seq):N0} events taken over", StringComparison.Ordinal));
+        Assert.Single(store.Log, line => line.Contains($"{store.Held.Rooms.Length} rooms with {store.Held.Rooms.Sum(r => r.Seq):N0} events migrated", StringComparison.Ordinal));
         Assert.Equal(before, store.Read("SELECT * FROM journal ORDER BY entity, entity_seq"));
     }
 
@@ -91,7 +91,7 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
             using (new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None))
             {
                 var refused = await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync());
-                Assert.StartsWith($"node1 of the former engine still runs on this store: its process holds {path}. Stop all of its nodes", refused.Message, StringComparison.Ordinal);
+                Assert.StartsWith($"node1 of the classic engine still runs on this database: its process holds {path}. Stop all of its nodes", refused.Message, StringComparison.Ordinal);
                 Assert.Equal(64, refused.ExitCode);
                 Assert.Empty(Ours(store));
             }
@@ -114,7 +114,7 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
             hold.CommandText = "SELECT pg_advisory_lock_shared(hashtextextended(uuid::text || '#3', 0)) FROM cluster";
             hold.ExecuteNonQuery();
             var refused = await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync());
-            Assert.StartsWith("node1 of the former engine still runs on this store: its session holds its lock.", refused.Message, StringComparison.Ordinal);
+            Assert.StartsWith("node1 of the classic engine still runs on this database: its session holds its lock.", refused.Message, StringComparison.Ordinal);
             hold.CommandText = "SELECT pg_advisory_unlock_all()";
             hold.ExecuteNonQuery();
         }
@@ -190,7 +190,7 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
 
         await store.StartAsync();
 
-        Assert.Equal("Left in the former engine's store: entities of type order, 1 timer. Its own engine finds them there", store.Log[^1]);
+        Assert.Equal("Left in the classic engine's database: entities of type order, 1 timer. The classic engine can still read them there", store.Log[^1]);
         Assert.Empty(store.Read("SELECT 1 FROM ac_journal WHERE persistence_id LIKE 'order%'"));
     }
 
@@ -201,7 +201,7 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
         await store.StartAsync();
         store.Change("DELETE FROM ac_taken_over");
 
-        Assert.Contains("holds rooms of the former engine, and others that were written since", (await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync())).Message, StringComparison.Ordinal);
+        Assert.Contains("holds rooms of the classic engine, and others that were written since", (await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync())).Message, StringComparison.Ordinal);
     }
 
     private FormerCopy Copy(bool isPostgres) => new(isPostgres ? postgres : null);

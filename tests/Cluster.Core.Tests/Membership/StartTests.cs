@@ -88,7 +88,7 @@ public sealed class StartTests(ITestOutputHelper output)
         Assert.Equal(78, await net.Start("ann").Ended.WaitAsync(TimeSpan.FromSeconds(20)));
         var file = Path.Combine(net.Folder, "ann", "store");
         await net.NotedAsync(
-            $"SQLite {net.Store} is not the store that this node has used before (SQLite {former}). Correct Cluster:Store; if the store was changed or made anew on purpose, delete {file}.");
+            $"SQLite {net.Store} is not the database that this node has used before (SQLite {former}). Correct Cluster:Store; if the database was changed or recreated on purpose, delete {file}.");
         File.Delete(file);
         await net.Start("ann").ServesWithAsync();
     }

@@ -35,7 +35,7 @@ public sealed class NotifierTests(ITestOutputHelper output)
         await nodes[0].CrashAsync();
         inbox.OpenMail();
         await TestNet.UntilAsync("all is told", () => store.Execute("SELECT count(*) FROM ac_event WHERE told = 3") is 4L);
-        Assert.Matches(@"^.* ann is in\s+.* bob is in\s+.* carl is in\s+.* ann is lost: its process has ended.*\s*$", string.Join('\n', inbox.Mails.Select(mail => mail.TextBody)));
+        Assert.Matches(@"^.* ann has joined\s+.* bob has joined\s+.* carl has joined\s+.* ann is lost: its process has ended.*\s*$", string.Join('\n', inbox.Mails.Select(mail => mail.TextBody)));
         var mails = inbox.Mails.Count;
         Assert.InRange(mails, 1, 2);
 

@@ -194,7 +194,7 @@ public sealed class RoomActorTests : TestKit
         var next = Start();
         await WatchAsync(next);
         next.Tell(new RoomQuestion("raku", 1, "u1"), TestActor);
-        Assert.Equal("Room raku has a snapshot of event 250, but its journal ends at 100: the store has lost events.", (await AnswersAsync(1))[0].Failure?.Text);
+        Assert.Equal("Room raku has a snapshot of event 250, but its journal ends at 100: the database has lost events.", (await AnswersAsync(1))[0].Failure?.Text);
         await ExpectTerminatedAsync(next);
     }
 

@@ -66,7 +66,7 @@ public sealed class StoreDowningTests : IAsyncLifetime
         var log = new TestProbe(ann.System, new XunitAssertions());
         ann.System.EventStream.Subscribe(log, typeof(Akka.Event.Warning));
         ann.Join(ann.SelfAddress);
-        await log.FishForMessageAsync(line => $"{line}".Contains("actorcluster.downing.referee is 'dora', which is no member", StringComparison.Ordinal), TestCluster.Patience);
+        await log.FishForMessageAsync(line => $"{line}".Contains("actorcluster.downing.referee is 'dora', which is not a member", StringComparison.Ordinal), TestCluster.Patience);
     }
 
     [Fact]

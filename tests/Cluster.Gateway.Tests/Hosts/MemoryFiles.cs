@@ -49,7 +49,7 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
         foreach (var (id, _) in _files.Where(f => f.Value.Room == room && f.Value.Message == seq)) _files.TryRemove(id, out _);
     }
 
-    private Task<T> Do<T>(Func<T> act) => cluster.IsStoreAway ? Task.FromException<T>(new HostException(HostFailure.StoreUnavailable, "The store does not answer.")) : Task.FromResult(act());
+    private Task<T> Do<T>(Func<T> act) => cluster.IsStoreAway ? Task.FromException<T>(new HostException(HostFailure.StoreUnavailable, "The database is unavailable.")) : Task.FromResult(act());
 
     private sealed record Entry(RoomFile File, string Room, string User)
     {

@@ -8,7 +8,7 @@ internal static partial class JanusLog
     [LoggerMessage(1401, LogLevel.Information, "Janus serves, process {Process}")]
     public static partial void Serves(this ILogger log, int process);
 
-    [LoggerMessage(1402, LogLevel.Warning, "Janus is away, and with it {Rooms} rooms: {Reason} Next try in {Pause}")]
+    [LoggerMessage(1402, LogLevel.Warning, "Janus is unavailable, and {Rooms} rooms were lost with it: {Reason} Next try in {Pause}")]
     public static partial void Away(this ILogger log, int rooms, string reason, TimeSpan pause);
 
     [LoggerMessage(1403, LogLevel.Warning, "Janus is silent: {Reason}")]

@@ -24,16 +24,16 @@ internal sealed class Judge(long self, NodeTimes times, DowningRules rules)
         var me = roster.Find(self)!;
         var verdicts = Verdicts.Of(roster, me, Watch, times, isSuspect, rules);
         if (Verdicts.MustStop(roster, me, Watch, times, rules)) _stopsAt ??= now + StopsAfter;
-        if (now >= _stopsAt) Stops = $"its side of a cut may not go on, by {rules.Resolver.Name}";
+        if (now >= _stopsAt) Stops = $"its side of a network partition must stop, according to {rules.Resolver.Name}";
         return _stopsAt is null ? verdicts : [];
     }
 
     /// <summary>From what the last look came to its verdict on a life, for people.</summary>
     public string Inputs(Roster roster, Life life, OutReason reason)
     {
-        if (reason == OutReason.Dead) return $"its lock in the store was free, so {rules.Resolver.Name} was not asked";
+        if (reason == OutReason.Dead) return $"its lock in the database was free, so {rules.Resolver.Name} was not asked";
         var (sides, unheard) = (roster.In.ToLookup(l => Watch.UnheardFor(l) is null, l => l.Name), Watch.UnheardFor(life) ?? TimeSpan.Zero);
-        return FormattableString.Invariant($"{rules.Resolver.Name}; {life.Name} not heard for {unheard.TotalSeconds:0.0} s, its pulse still for {Watch.StillFor(life).TotalSeconds:0.0} s; ")
+        return FormattableString.Invariant($"{rules.Resolver.Name}; {life.Name} not heard for {unheard.TotalSeconds:0.0} s, no database heartbeat for {Watch.StillFor(life).TotalSeconds:0.0} s; ")
             + $"witnesses seen: {rules.WitnessesSeen(unheard)}; not heard: {string.Join(", ", sides[false].DefaultIfEmpty("nobody"))}; heard: {string.Join(", ", sides[true])}";
     }
 }

@@ -24,7 +24,7 @@ internal static class WitnessCall
     /// <summary>Whether it counts, and what came of it in words of ours: nothing that a witness sends reaches a log.</summary>
     public static async Task<(bool IsSeen, string Answer)> AskAsync(string witness, CancellationToken stop)
     {
-        if (WitnessAddress.IsStore(witness)) return (true, "counts for whoever reaches it");
+        if (WitnessAddress.IsStore(witness)) return (true, "counts for every node that reaches it");
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(Within);
         try

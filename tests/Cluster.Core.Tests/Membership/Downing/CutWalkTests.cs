@@ -64,7 +64,7 @@ public sealed class CutWalkTests
             Assert.Null(judge.Stops);
             judge.Look(Rows.Of(second < 7 ? "ann bob" : "ann bob:out", second), l => l.Name == "ann" || second >= 7, _ => false, TimeSpan.FromSeconds(second));
         }
-        Assert.Equal("its side of a cut may not go on, by down-all", judge.Stops);
+        Assert.Equal("its side of a network partition must stop, according to down-all", judge.Stops);
     }
 
     [Theory]
