@@ -1,6 +1,9 @@
 namespace ActorCluster.Client;
 
-/// <summary>A conference, as this client's user takes part in it. Thread-safe. A command ends as those of <see cref="ClusterClient"/> do.</summary>
+/// <summary>
+/// A conference in which this client's user takes part. Thread-safe. Commands complete or fail like those of
+/// <see cref="ClusterClient"/>.
+/// </summary>
 public sealed class ClientConference
 {
     private static readonly TimeSpan LobbyPause = TimeSpan.FromSeconds(1);
@@ -10,22 +13,28 @@ public sealed class ClientConference
 
     internal ClientConference(ClusterClient client, string name) => (_client, _room, Name) = (client, RoomAddress.Conference(name), name);
 
-    /// <summary>What happens in it once the user is in: in order, each once, without gaps.</summary>
+    /// <summary>Raised for the conference's events after the user has joined: in order, once each and without gaps.</summary>
     public event Action<RoomItems>? ItemsReceived;
 
-    /// <summary>The user is not in it any more without having left: it ended, a host removed him, or he was away for too long (<see cref="ErrorCodes.NotInRoom"/>: join again).</summary>
+    /// <summary>
+    /// Raised when the user is no longer in the conference without having left: it ended, a host removed them, or they were
+    /// disconnected for too long (<see cref="ErrorCodes.NotInRoom"/>: join again).
+    /// </summary>
     public event Action<RoomEnded>? Ended;
 
-    /// <summary>Its name.</summary>
+    /// <summary>The conference's name.</summary>
     public string Name { get; }
 
-    /// <summary>Makes the conference, with the user its host; he is in it once he joins.</summary>
+    /// <summary>Creates the conference with the user as its host. The user still has to join it.</summary>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.RoomExists"/>: a name is used once.</exception>
     public async Task<long> ScheduleAsync(ConferencePlan? plan = null, CancellationToken cancel = default) =>
         (await _client.RunAsync(CommandKind.Schedule, _room, new() { Plan = plan ?? new ConferencePlan() }, cancel).ConfigureAwait(false)).Seq;
 
-    /// <summary>The user comes in; he waits for as long as it takes until a host lets him in, or until it opens. A new conference is made, with him its host.</summary>
-    /// <param name="waits">Called once if he must wait.</param>
+    /// <summary>
+    /// Joins the conference, and waits without a time limit until a host admits the user or the conference opens. A conference
+    /// that does not exist is created, with the user as its host.
+    /// </summary>
+    /// <param name="waits">Called once if the user has to wait.</param>
     /// <param name="cancel">Stops the waiting; then call <see cref="LeaveAsync"/>.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.Locked"/>.</exception>
     public async Task<Joined> JoinAsync(Action? waits = null, CancellationToken cancel = default)
@@ -45,21 +54,21 @@ public sealed class ClientConference
         }
     }
 
-    /// <summary>The user leaves, or waits no more.</summary>
+    /// <summary>Leaves the conference or its lobby.</summary>
     public Task<long> LeaveAsync(CancellationToken cancel = default) => _client.LeaveAsync(_room, cancel);
 
-    /// <summary>Says something in its chat.</summary>
+    /// <summary>Sends a message to the conference's chat.</summary>
     public Task<long> SayAsync(string text, CancellationToken cancel = default) => _client.SayAsync(_room, text, cancel);
 
     /// <inheritdoc cref="ClusterClient.HistoryAsync" />
     public Task<HistoryPage> HistoryAsync(long after, int limit, CancellationToken cancel = default) => _client.HistoryAsync(_room, after, limit, cancel);
 
-    /// <summary>Does something in it.</summary>
+    /// <summary>Performs an action in the conference.</summary>
     /// <param name="act">Such as <c>mute</c> (docs/client-protocol.md).</param>
-    /// <param name="whom">To whom; null for the user himself, or where it concerns all.</param>
-    /// <param name="media">With <c>send</c>: what he sends from now on, of audio, camera and screen.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
-    /// <returns>The sequence of it, 0 where it was so already.</returns>
+    /// <param name="whom">The target user; null for the calling user, or if the action applies to everyone.</param>
+    /// <param name="media">For <c>send</c>: which of audio, camera and screen the user sends from now on.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The action's sequence number, or 0 if nothing changed.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotHost"/>.</exception>
     public async Task<long> DoAsync(string act, string? whom = null, IReadOnlyList<string>? media = null, CancellationToken cancel = default)
     {
@@ -67,7 +76,7 @@ public sealed class ClientConference
         return (await _client.RunAsync(CommandKind.Do, _room, new() { Act = act, Whom = whom, Media = media }, cancel).ConfigureAwait(false)).Seq;
     }
 
-    /// <summary>How it stands; what happens after its <see cref="ConferenceState.Seq"/> comes as items.</summary>
+    /// <summary>Returns the current state. Events after its <see cref="ConferenceState.Seq"/> arrive as items.</summary>
     public async Task<ConferenceState> StateAsync(CancellationToken cancel = default)
     {
         var answer = await _client.RunAsync(CommandKind.State, _room, default, cancel).ConfigureAwait(false);

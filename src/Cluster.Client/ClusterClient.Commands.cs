@@ -5,10 +5,10 @@ public sealed partial class ClusterClient
 {
     private const int ListMax = 500;
 
-    /// <summary>Makes a room; the user is its owner and follows it from then on.</summary>
+    /// <summary>Creates a room with the user as its owner, and subscribes to it.</summary>
     /// <param name="room">Its name.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
-    /// <returns>The sequence of the creation.</returns>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The sequence number of the creation.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.RoomExists"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">The outcome is unknown.</exception>
     public Task<long> CreateAsync(string room, CancellationToken cancel = default) => SeqAsync(CommandKind.Create, room, default, cancel);
@@ -17,23 +17,28 @@ public sealed partial class ClusterClient
     /// <param name="room">Its name.</param>
     /// <param name="title">What it is shown as, at most 100 characters; null for none.</param>
     /// <param name="topic">What it is about, at most 1,000 characters; null for none.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     public Task<long> CreateAsync(string room, string? title, string? topic, CancellationToken cancel = default) =>
         SeqAsync(CommandKind.Create, room, new() { Title = title, Topic = topic }, cancel);
 
-    /// <summary>Makes the user a member of a room, creating a public one if it is new, and follows it from his first join on. Joining again is harmless; a program that starts
-    /// anew is then told of all that was said since, and <see cref="JoinNewestAsync"/> spares it that.</summary>
+    /// <summary>
+    /// Makes the user a member of a room and subscribes to it, starting at the user's first join. A public room that does not
+    /// exist is created. Joining again is harmless, but a restarted program then receives everything since that first join;
+    /// <see cref="JoinNewestAsync"/> avoids this.
+    /// </summary>
     /// <param name="room">The room.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The user's join. Items after it may be raised before the returned task has completed.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInvited"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">The outcome is unknown; joining again is safe.</exception>
     public Task<Joined> JoinAsync(string room, CancellationToken cancel = default) => FindAsync<Joined>(CommandKind.Join, Named(room), default, cancel);
 
-    /// <summary>As <see cref="JoinAsync"/>, but the stream begins with some of what was said before.</summary>
+    /// <summary>Works like <see cref="JoinAsync"/>, but the stream begins with the room's most recent items.</summary>
     /// <param name="room">The room.</param>
-    /// <param name="newest">How many items it begins with at most, 0 to 500; 0 suits whoever shows many rooms and reads the history of one.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="newest">
+    /// The maximum number of earlier items, 0 to 500. Use 0 if you show many rooms and read the history of one.
+    /// </param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The user's join, and where the stream begins.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInvited"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">The outcome is unknown; joining again is safe.</exception>
@@ -45,18 +50,20 @@ public sealed partial class ClusterClient
 
     /// <summary>Ends the user's membership and forgets the room; also fine if the user is no member.</summary>
     /// <param name="room">The room.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
-    /// <returns>The sequence of the leave.</returns>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The sequence number of the leave.</returns>
     /// <exception cref="CommandRefusedException">Nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">The outcome is unknown; leaving again is safe.</exception>
     public Task<long> LeaveAsync(string room, CancellationToken cancel = default) => SeqAsync(CommandKind.Leave, room, default, cancel);
 
-    /// <summary>Says something in a room that the user has joined.</summary>
+    /// <summary>Sends a message to a room that the user has joined.</summary>
     /// <param name="room">The room.</param>
     /// <param name="text">0 to 8,000 characters.</param>
     /// <param name="cancel">Stops the waiting only: the message may still be said.</param>
-    /// <returns>The sequence of the message, once it is on stable storage. It comes in the stream as well.</returns>
-    /// <exception cref="ArgumentException">The text holds half of a surrogate pair, or is longer than a frame may be. Nothing was sent.</exception>
+    /// <returns>The sequence number of the message, once it is on stable storage. It comes in the stream as well.</returns>
+    /// <exception cref="ArgumentException">
+    /// The text holds half of a surrogate pair, or is longer than a frame may be. Nothing was sent.
+    /// </exception>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">Whether it was said is unknown: look before saying it again.</exception>
     public Task<long> SayAsync(string room, string text, CancellationToken cancel = default)
@@ -67,11 +74,13 @@ public sealed partial class ClusterClient
 
     /// <summary>As <see cref="SayAsync(string, string, CancellationToken)" />, in answer to a message.</summary>
     /// <param name="room">The room.</param>
-    /// <param name="reply">The sequence of the message that is answered.</param>
+    /// <param name="reply">The sequence number of the message that is answered.</param>
     /// <param name="text">0 to 8,000 characters.</param>
     /// <param name="cancel">Stops the waiting only: the message may still be said.</param>
-    /// <returns>The sequence of the new message.</returns>
-    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NoSuchMessage"/>; nothing took effect, as a rule.</exception>
+    /// <returns>The sequence number of the new message.</returns>
+    /// <exception cref="CommandRefusedException">
+    /// Such as <see cref="ErrorCodes.NoSuchMessage"/>; nothing took effect, as a rule.
+    /// </exception>
     /// <exception cref="ClientResetException">Whether it was said is unknown: look before saying it again.</exception>
     public Task<long> ReplyAsync(string room, long reply, string text, CancellationToken cancel = default)
     {
@@ -79,13 +88,15 @@ public sealed partial class ClusterClient
         return SeqAsync(CommandKind.Say, room, new() { Text = text, Reply = From(1, reply) }, cancel);
     }
 
-    /// <summary>Gives a message of the user another text, in old pages of the history too.</summary>
+    /// <summary>Replaces the text of one of the user's messages, in earlier history pages too.</summary>
     /// <param name="room">The room.</param>
-    /// <param name="seq">The sequence of the message.</param>
+    /// <param name="seq">The sequence number of the message.</param>
     /// <param name="text">0 to 8,000 characters.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
-    /// <returns>The sequence of the change.</returns>
-    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NoSuchMessage"/>; nothing took effect, as a rule.</exception>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The sequence number of the change.</returns>
+    /// <exception cref="CommandRefusedException">
+    /// Such as <see cref="ErrorCodes.NoSuchMessage"/>; nothing took effect, as a rule.
+    /// </exception>
     /// <exception cref="ClientResetException">The outcome is unknown; doing it again is safe.</exception>
     public Task<long> EditAsync(string room, long seq, string text, CancellationToken cancel = default)
     {
@@ -93,24 +104,28 @@ public sealed partial class ClusterClient
         return SeqAsync(CommandKind.Edit, room, new() { Seq = From(1, seq), Text = text }, cancel);
     }
 
-    /// <summary>Deletes the text of a message, in the store too: one of the user, or anybody's where he is a moderator.</summary>
+    /// <summary>
+    /// Deletes the text of a message, in the database too. Users can delete their own messages, and moderators any message.
+    /// </summary>
     /// <param name="room">The room.</param>
-    /// <param name="seq">The sequence of the message.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
-    /// <returns>The sequence of the change.</returns>
+    /// <param name="seq">The sequence number of the message.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The sequence number of the change.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotAllowed"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">The outcome is unknown; doing it again is safe.</exception>
     public Task<long> DeleteAsync(string room, long seq, CancellationToken cancel = default) =>
         SeqAsync(CommandKind.Delete, room, new() { Seq = From(1, seq) }, cancel);
 
-    /// <summary>Reacts to a message with an emoji, or takes it back.</summary>
+    /// <summary>Adds or removes an emoji reaction to a message.</summary>
     /// <param name="room">The room.</param>
-    /// <param name="seq">The sequence of the message.</param>
+    /// <param name="seq">The sequence number of the message.</param>
     /// <param name="emoji">At most 16 characters.</param>
     /// <param name="off">Takes it back.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
-    /// <returns>The sequence of the change, 0 where it was so already.</returns>
-    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NoSuchMessage"/>; nothing took effect, as a rule.</exception>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The sequence number of the change, 0 where it was so already.</returns>
+    /// <exception cref="CommandRefusedException">
+    /// Such as <see cref="ErrorCodes.NoSuchMessage"/>; nothing took effect, as a rule.
+    /// </exception>
     /// <exception cref="ClientResetException">The outcome is unknown; doing it again is safe.</exception>
     public Task<long> ReactAsync(string room, long seq, string emoji, bool off = false, CancellationToken cancel = default)
     {
@@ -118,9 +133,13 @@ public sealed partial class ClusterClient
         return SeqAsync(CommandKind.React, room, new() { Seq = From(1, seq), Text = emoji, Off = off }, cancel);
     }
 
-    /// <summary>Pins a message. Moderators and owners may, and in a direct conversation both users. A room keeps its 50 newest pins.</summary>
+    /// <summary>
+    /// Pins a message. Moderators and owners may, and in a direct conversation both users. A room keeps its 50 newest pins.
+    /// </summary>
     /// <returns>The sequence number of the change; 0 if nothing changed.</returns>
-    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotAllowed"/> or <see cref="ErrorCodes.NotSupported"/>.</exception>
+    /// <exception cref="CommandRefusedException">
+    /// Such as <see cref="ErrorCodes.NotAllowed"/> or <see cref="ErrorCodes.NotSupported"/>.
+    /// </exception>
     /// <exception cref="ClientResetException">The outcome is unknown; a retry is safe.</exception>
     public Task<long> PinMessageAsync(string room, long seq, CancellationToken cancel = default) =>
         SeqAsync(CommandKind.Pin, room, new() { Seq = From(1, seq) }, cancel);
@@ -130,12 +149,12 @@ public sealed partial class ClusterClient
     public Task<long> UnpinMessageAsync(string room, long seq, CancellationToken cancel = default) =>
         SeqAsync(CommandKind.Unpin, room, new() { Seq = From(1, seq) }, cancel);
 
-    /// <summary>Changes a room, or what somebody may do in it.</summary>
+    /// <summary>Changes a room, or a user's rights in it.</summary>
     /// <param name="room">The room.</param>
     /// <param name="act">Such as <c>invite</c>, <c>ban</c> or <c>title</c> (docs/client-protocol.md, "Permissions").</param>
     /// <param name="whom">To whom; null where it concerns the room.</param>
     /// <param name="text">The new title or topic; null in all other acts.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The sequence of it, 0 where it was so already.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotAllowed"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">The outcome is unknown; doing it again is safe.</exception>

@@ -17,10 +17,13 @@ public sealed partial class ClusterClient
     private readonly SemaphoreSlim _files = new(FilesAtOnce);
     private (string Node, CancellationTokenSource Moved) _stay = ("", new());
 
-    /// <summary>Brings a file to a room. Within a day a message of the user there may carry it; else it goes.</summary>
+    /// <summary>Uploads a file to a room. The user can attach it to a message there within a day; otherwise it is deleted.</summary>
     /// <param name="room">A room that the user has joined; conferences have no files.</param>
     /// <param name="name">What it is called, at most 255 characters. A path before it is left out.</param>
-    /// <param name="content">From where it stands to its end, 1 byte to 25 MB. It must be able to seek, since it is sent again where a node fails; it is left open.</param>
+    /// <param name="content">
+    /// From where it stands to its end, 1 byte to 25 MB. It must be able to seek, since it is sent again where a node fails; it
+    /// is left open.
+    /// </param>
     /// <param name="cancel">Ends the sending.</param>
     /// <returns>The file, for <see cref="SayAsync(string, string, IReadOnlyCollection{RoomFile}, long, CancellationToken)"/>.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.FileTooLarge"/>; there is no such file then.</exception>
@@ -51,9 +54,9 @@ public sealed partial class ClusterClient
     /// <param name="room">The room.</param>
     /// <param name="text">0 to 8,000 characters.</param>
     /// <param name="files">At most 10, which <see cref="AttachAsync"/> gave for this room; each goes with one message.</param>
-    /// <param name="reply">The sequence of the message that is answered; 0 for none.</param>
+    /// <param name="reply">The sequence number of the message that is answered; 0 for none.</param>
     /// <param name="cancel">Stops the waiting only: the message may still be said.</param>
-    /// <returns>The sequence of the message.</returns>
+    /// <returns>The sequence number of the message.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NoSuchFile"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">Whether it was said is unknown: look before saying it again.</exception>
     [OverloadResolutionPriority(-1)] // SayAsync(room, text, default) means what it always did.
@@ -64,12 +67,14 @@ public sealed partial class ClusterClient
         return SeqAsync(CommandKind.Say, room, new() { Text = text, Reply = reply > 0 ? reply : null, Files = files.Count > 0 ? [.. files.Select(f => f.Id)] : null }, cancel);
     }
 
-    /// <summary>Gets a file that a message carries.</summary>
+    /// <summary>Downloads a file that is attached to a message.</summary>
     /// <param name="room">The room of the message.</param>
     /// <param name="id"><see cref="RoomFile.Id"/>.</param>
     /// <param name="cancel">Ends the waiting for its beginning.</param>
     /// <returns>Its content as it comes; to be disposed.</returns>
-    /// <exception cref="CommandRefusedException"><see cref="ErrorCodes.NoSuchFile"/>: there is none, or the user may not read that message.</exception>
+    /// <exception cref="CommandRefusedException">
+    /// <see cref="ErrorCodes.NoSuchFile"/>: there is none, or the user may not read that message.
+    /// </exception>
     /// <exception cref="ClusterClientException">No node could be reached for it (<see cref="ErrorCodes.Unreachable"/>).</exception>
     public async Task<Stream> OpenFileAsync(string room, string id, CancellationToken cancel = default)
     {

@@ -3,30 +3,30 @@ namespace ActorCluster.Client;
 // Questions, and what is not worth stable storage: none has an order, and after a fail-over they are simply asked again.
 public sealed partial class ClusterClient
 {
-    /// <summary>Reads what was said before; moves no cursor.</summary>
+    /// <summary>Reads a room's history without moving any cursor.</summary>
     /// <param name="room">A room that the user is a member of.</param>
     /// <param name="after">Items with a larger sequence are read; 0 for the oldest.</param>
     /// <param name="limit">1 to 500.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
     public Task<HistoryPage> HistoryAsync(string room, long after, int limit, CancellationToken cancel = default) =>
         FindAsync<HistoryPage>(CommandKind.History, Named(room), new() { After = From(0, after), Limit = Limited(limit) }, cancel);
 
-    /// <summary>Reads the newest items before one, in order; moves no cursor.</summary>
+    /// <summary>Reads the newest items before a given one, in order and without moving any cursor.</summary>
     /// <param name="room">A room that the user is a member of.</param>
     /// <param name="before">Items with a smaller sequence are read.</param>
     /// <param name="limit">1 to 500.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
     public Task<HistoryPage> HistoryBeforeAsync(string room, long before, int limit, CancellationToken cancel = default) =>
         FindAsync<HistoryPage>(CommandKind.History, Named(room), new() { Before = From(0, before), Limit = Limited(limit) }, cancel);
 
-    /// <summary>Looks for messages by their text, the newest first.</summary>
+    /// <summary>Searches messages by text and returns the newest first.</summary>
     /// <param name="text">1 to 100 characters; their case does not count.</param>
-    /// <param name="room">A room that the user is a member of; null looks through the newest messages of all of his rooms.</param>
+    /// <param name="room">A room of which the user is a member; null searches the newest messages of all their rooms.</param>
     /// <param name="before">Goes on where <see cref="SearchPage.Before"/> says; 0 begins with the newest.</param>
     /// <param name="limit">1 to 100.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
     public Task<SearchPage> SearchAsync(string text, string? room = null, long before = 0, int limit = 20, CancellationToken cancel = default)
     {
@@ -42,23 +42,25 @@ public sealed partial class ClusterClient
     public Task<SearchPage> PinnedMessagesAsync(string room, long before = 0, CancellationToken cancel = default) =>
         FindAsync<SearchPage>(CommandKind.Pinned, Named(room), new() { Before = before > 0 ? before : null }, cancel);
 
-    /// <summary>Asks who is in a room, by name.</summary>
+    /// <summary>Returns the members of a room, sorted by name.</summary>
     /// <param name="room">A room that the user is a member of.</param>
     /// <param name="behind">The last name of the page before; null for the first page.</param>
     /// <param name="limit">1 to 500.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
     public Task<IReadOnlyList<RoomMember>> MembersAsync(string room, string? behind = null, int limit = ListMax, CancellationToken cancel = default) =>
         FindAsync<IReadOnlyList<RoomMember>>(CommandKind.Members, Named(room), new() { Behind = behind, Limit = Limited(limit) }, cancel);
 
-    /// <summary>Asks what the user is in or invited to. <see cref="RoomsChanged"/> tells when to ask again.</summary>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <summary>
+    /// Returns the rooms that the user has joined or is invited to. <see cref="RoomsChanged"/> signals when to ask again.
+    /// </summary>
+    /// <param name="cancel">Stops only the wait.</param>
     public Task<IReadOnlyList<OwnRoom>> RoomsAsync(CancellationToken cancel = default) =>
         FindAsync<IReadOnlyList<OwnRoom>>(CommandKind.Rooms, "", default, cancel);
 
     /// <summary>Asks who is connected to any node.</summary>
     /// <param name="users">1 to 500 names.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <returns>Those of them who are.</returns>
     public Task<IReadOnlySet<string>> PresenceAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default)
     {
@@ -67,24 +69,26 @@ public sealed partial class ClusterClient
         return FindAsync<IReadOnlySet<string>>(CommandKind.Presence, "", new() { Users = users }, cancel);
     }
 
-    /// <summary>Says that the user has read a room up to a message; never goes back.</summary>
+    /// <summary>Records that the user has read a room up to a message. The position never moves back.</summary>
     /// <param name="room">A room that the user is a member of.</param>
-    /// <param name="seq">The sequence of the message.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="seq">The sequence number of the message.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
     public Task MarkReadAsync(string room, long seq, CancellationToken cancel = default) =>
         RunAsync(CommandKind.Read, Named(room), new() { Seq = From(0, seq) }, cancel);
 
-    /// <summary>Tells those who follow a room that the user writes something; to be repeated every 5 s.</summary>
+    /// <summary>Notifies a room's subscribers that the user is typing. Repeat the call every 5 s.</summary>
     /// <param name="room">A room that the user is a member of.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
     public Task TypingAsync(string room, CancellationToken cancel = default) => RunAsync(CommandKind.Typing, Named(room), default, cancel);
 
-    /// <summary>Sets what the user says of himself, on all of his devices.</summary>
-    /// <param name="show">Whether he wants to be spoken to: <c>available</c>, <c>away</c>, <c>busy</c>, <c>doNotDisturb</c> or <c>invisible</c>.</param>
-    /// <param name="text">A line of his own, at most 100 characters.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <summary>Sets the user's status on all their devices.</summary>
+    /// <param name="show">
+    /// The user's availability: <c>available</c>, <c>away</c>, <c>busy</c>, <c>doNotDisturb</c> or <c>invisible</c>.
+    /// </param>
+    /// <param name="text">A status text of at most 100 characters.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.BadCommand"/>.</exception>
     public Task SetStatusAsync(string show, string text = "", CancellationToken cancel = default)
     {
@@ -92,9 +96,12 @@ public sealed partial class ClusterClient
         return RunAsync(CommandKind.Status, "", new() { Show = show, Text = text }, cancel);
     }
 
-    /// <summary>Watches these people and no others; <see cref="PeopleChanged"/> tells of them. To be repeated after each <see cref="ConnectionChange.Connected"/>.</summary>
+    /// <summary>
+    /// Replaces the set of watched users, whose presence <see cref="PeopleChanged"/> reports. Call it again after each
+    /// <see cref="ConnectionChange.Connected"/>.
+    /// </summary>
     /// <param name="users">At most 1,000 names; none ends it.</param>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.BadCommand"/>.</exception>
     public Task WatchAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default)
     {
@@ -103,7 +110,7 @@ public sealed partial class ClusterClient
     }
 
     /// <summary>Completes when the node connected to has answered.</summary>
-    /// <param name="cancel">Stops the waiting only.</param>
+    /// <param name="cancel">Stops only the wait.</param>
     public Task PingAsync(CancellationToken cancel = default) => RunAsync(CommandKind.Ping, "", default, cancel);
 
     private static int Limited(int limit) =>

@@ -24,8 +24,8 @@ public sealed partial class ClusterClient : IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly HttpClient? _http;
 
-    /// <summary>Makes a client; nothing is connected yet.</summary>
-    /// <param name="options">Checked here, all faults at once.</param>
+    /// <summary>Creates a client without connecting it.</summary>
+    /// <param name="options">The options. They are validated here, and all errors are reported at once.</param>
     /// <exception cref="ArgumentException">An option is out of its range; the message names each.</exception>
     public ClusterClient(ClusterClientOptions options)
     {
@@ -35,10 +35,15 @@ public sealed partial class ClusterClient : IAsyncDisposable
         (_givenUser, _commandTimeout, _time, _http) = (options.User ?? "", options.CommandTimeout, options.Time, options.Http);
     }
 
-    /// <summary>Items of the rooms that the user has joined: in order, each once, without gaps (but for items the server no longer keeps).</summary>
+    /// <summary>
+    /// Items of the rooms that the user has joined: in order, each once, without gaps (but for items the server no longer keeps).
+    /// </summary>
     public event Action<RoomItems>? ItemsReceived;
 
-    /// <summary>Some of a room's items were left out, since the client was away; only where <see cref="ClusterClientOptions.NewestMax"/> is given.</summary>
+    /// <summary>
+    /// Raised when items of a room were skipped because the client was disconnected. This happens only if
+    /// <see cref="ClusterClientOptions.NewestMax"/> is set.
+    /// </summary>
     public event Action<RoomSkipped>? ItemsSkipped;
 
     /// <summary>
@@ -47,19 +52,21 @@ public sealed partial class ClusterClient : IAsyncDisposable
     /// </summary>
     public event Action<RoomRewound>? Rewound;
 
-    /// <summary>Somebody writes something in a room that the user has joined.</summary>
+    /// <summary>Raised when a user is typing in a room that this user has joined.</summary>
     public event Action<RoomTyping>? Typing;
 
-    /// <summary>What <see cref="RoomsAsync"/> answers has changed. After a time without a connection ask again in any case.</summary>
+    /// <summary>Raised when the result of <see cref="RoomsAsync"/> has changed. Always ask again after a reconnect.</summary>
     public event Action? RoomsChanged;
 
-    /// <summary>How those are now whom <see cref="WatchAsync"/> names: first all of them, then who has changed.</summary>
+    /// <summary>
+    /// Raised with the presence of the users passed to <see cref="WatchAsync"/>: first all of them, then those who have changed.
+    /// </summary>
     public event Action<IReadOnlyList<PersonStatus>>? PeopleChanged;
 
     /// <summary>A room's stream ended without a call of <see cref="LeaveAsync"/>: the user left elsewhere or is no member.</summary>
     public event Action<RoomEnded>? RoomEnded;
 
-    /// <summary>The connection was made, lost, or told to go.</summary>
+    /// <summary>Raised when the connection is established or lost, or the server asks the client to move.</summary>
     public event Action<ConnectionChange>? ConnectionChanged;
 
     /// <summary>The name of the node connected to; empty while there is none.</summary>
@@ -77,10 +84,13 @@ public sealed partial class ClusterClient : IAsyncDisposable
     /// <summary>How often a node welcomed this client after the first time.</summary>
     public int FailOvers => _driver.Ask(static s => s.FailOvers);
 
-    /// <summary>Connects; from then on the client keeps itself connected until it is disposed. Later calls wait for the same welcome.</summary>
+    /// <summary>
+    /// Connects; from then on the client keeps itself connected until it is disposed. Later calls wait for the same welcome.
+    /// </summary>
     /// <param name="cancel">Stops the waiting only; the client goes on trying until it is disposed.</param>
     /// <exception cref="ClusterClientException">
-    /// The user or this version is refused, or no host welcomed the client (<see cref="ErrorCodes.Unreachable"/>). The client has ended; make another.
+    /// The user or this version is refused, or no host welcomed the client (<see cref="ErrorCodes.Unreachable"/>). The client has
+    /// ended; make another.
     /// </exception>
     public Task ConnectAsync(CancellationToken cancel = default) => _driver.ConnectAsync(cancel);
 

@@ -1,12 +1,12 @@
 namespace ActorCluster.Client;
 
-/// <summary>The cluster or the connection to it refused something. <see cref="Code"/> says what in one word.</summary>
+/// <summary>The cluster or the connection to it rejected a request. <see cref="Code"/> identifies the cause.</summary>
 public class ClusterClientException : Exception
 {
-    /// <summary>Makes the exception.</summary>
+    /// <summary>Creates the exception.</summary>
     /// <param name="code">One of <see cref="ErrorCodes"/>, or a newer one of the server's.</param>
-    /// <param name="message">What, which value, which limit, how to mend it.</param>
-    /// <param name="inner">The cause, if another exception is.</param>
+    /// <param name="message">What failed, the value, the limit and the fix.</param>
+    /// <param name="inner">The exception that caused this one, if any.</param>
     public ClusterClientException(string code, string message, Exception? inner = null)
         : base(message, inner) => Code = code;
 
@@ -15,12 +15,12 @@ public class ClusterClientException : Exception
 }
 
 /// <summary>
-/// The server refused a command for good: it took no effect, but for <see cref="ErrorCodes.TooOld"/>, where an earlier sending may have, and
-/// <see cref="ErrorCodes.Faulted"/>, where that is unknown.
+/// The server rejected a command permanently. It had no effect, except with <see cref="ErrorCodes.TooOld"/>, where an earlier
+/// attempt may have had one, and <see cref="ErrorCodes.Faulted"/>, where the outcome is unknown.
 /// </summary>
 public sealed class CommandRefusedException : ClusterClientException
 {
-    /// <summary>Makes the exception.</summary>
+    /// <summary>Creates the exception.</summary>
     /// <param name="code">One of <see cref="ErrorCodes"/>, or a newer one of the server's.</param>
     /// <param name="message">The server's words.</param>
     public CommandRefusedException(string code, string message)
@@ -35,7 +35,7 @@ public sealed class CommandRefusedException : ClusterClientException
 /// </summary>
 public sealed class ClientResetException : ClusterClientException
 {
-    /// <summary>Makes the exception.</summary>
+    /// <summary>Creates the exception.</summary>
     /// <param name="message">Which command it was.</param>
     public ClientResetException(string message)
         : base(ErrorCodes.ClientReset, message)

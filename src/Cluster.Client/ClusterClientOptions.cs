@@ -2,7 +2,7 @@ using System.Net.WebSockets;
 
 namespace ActorCluster.Client;
 
-/// <summary>Where a <see cref="ClusterClient"/> connects and how patient it is. Fixed once the client is made.</summary>
+/// <summary>The addresses and timeouts of a <see cref="ClusterClient"/>. They are fixed once the client is created.</summary>
 public sealed record ClusterClientOptions
 {
     /// <summary>
@@ -11,13 +11,20 @@ public sealed record ClusterClientOptions
     /// </summary>
     public required IReadOnlyList<Uri> Hosts { get; init; }
 
-    /// <summary>Sent as <c>?user=</c>, which the sample server believes from loopback. Null where the HTTP request says who the user is.</summary>
+    /// <summary>
+    /// Sent as <c>?user=</c>, which the sample server believes from loopback. Null where the HTTP request says who the user is.
+    /// </summary>
     public string? User { get; init; }
 
-    /// <summary>Called before each connection attempt, for headers, cookies, certificates or a proxy. The keep-alive is set already.</summary>
+    /// <summary>
+    /// Called before each connection attempt, for headers, cookies, certificates or a proxy. The keep-alive is set already.
+    /// </summary>
     public Action<ClientWebSocketOptions>? ConfigureSocket { get; init; }
 
-    /// <summary>What files are sent and fetched by, where they need a proxy or certificates of their own; null, as by default, for one of all clients. It is not disposed.</summary>
+    /// <summary>
+    /// The HTTP client for uploads and downloads, if they need their own proxy or certificates. Null, the default, uses one that
+    /// all clients share. It is not disposed.
+    /// </summary>
     public HttpClient? Http { get; init; }
 
     /// <summary>
@@ -26,13 +33,21 @@ public sealed record ClusterClientOptions
     /// </summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>A server that has been silent for so long is given up and the next one tried. 30 ms to 1 day, 45 s by default; a third of it is the ping interval.</summary>
+    /// <summary>
+    /// How long a server may be silent before the client tries the next one: 30 ms to 1 day, 45 s by default. The ping interval
+    /// is a third of it.
+    /// </summary>
     public TimeSpan SilenceLimit { get; init; } = TimeSpan.FromSeconds(45);
 
-    /// <summary>Commands on their way at once, 1 to 128; the server may ask for fewer. Further commands wait in the order of their calls.</summary>
+    /// <summary>
+    /// The maximum number of commands in flight, 1 to 128; the server may ask for fewer. Further commands wait in call order.
+    /// </summary>
     public int UnansweredMax { get; init; } = 128;
 
-    /// <summary>Commands that wait while there is no connection; one more fails with <see cref="ErrorCodes.TooManyWaiting"/>. At least 1; 1,000 by default.</summary>
+    /// <summary>
+    /// Commands that wait while there is no connection; one more fails with <see cref="ErrorCodes.TooManyWaiting"/>. At least 1;
+    /// 1,000 by default.
+    /// </summary>
     public int WaitingMax { get; init; } = 1000;
 
     /// <summary>
@@ -42,21 +57,25 @@ public sealed record ClusterClientOptions
     public TimeSpan CommandTimeout { get; init; } = Timeout.InfiniteTimeSpan;
 
     /// <summary>
-    /// Rounds over all hosts after which <see cref="ClusterClient.ConnectAsync"/> gives up, at least 1. 8, which is some 5 s where every
-    /// host refuses at once. After the first welcome the client goes on until the server refuses the user (<see cref="ConnectionChange.Ended"/>).
+    /// Rounds over all hosts after which <see cref="ClusterClient.ConnectAsync"/> gives up, at least 1. 8, which is some 5 s
+    /// where every host refuses at once. After the first welcome the client goes on until the server refuses the user
+    /// (<see cref="ConnectionChange.Ended"/>).
     /// </summary>
     public int ConnectRoundsMax { get; init; } = 8;
 
     /// <summary>
-    /// How many items of a room are told at most after a time without a connection, 0 to 500; null, as by default, for all. What is left
-    /// out is told by <see cref="ClusterClient.ItemsSkipped"/>. Conferences are always told whole.
+    /// The maximum number of missed items that are delivered per room after a reconnect, 0 to 500; null, the default, delivers
+    /// all. <see cref="ClusterClient.ItemsSkipped"/> reports skipped items. Conference events are never skipped.
     /// </summary>
     public int? NewestMax { get; init; }
 
     /// <summary>Longest frame accepted from a server, in bytes, 64 KiB or more. 4 MiB by default; servers send at most 1 MiB.</summary>
     public int FrameBytesMax { get; init; } = 4 << 20;
 
-    /// <summary>Items of one room held in memory while those before them are fetched, at least 1. 1,024 by default; further ones are fetched again later.</summary>
+    /// <summary>
+    /// Items of one room held in memory while those before them are fetched, at least 1. 1,024 by default; further ones are
+    /// fetched again later.
+    /// </summary>
     public int HeldItemsMax { get; init; } = 1024;
 
     /// <summary>The clock for time-outs and pauses; tests put in their own.</summary>

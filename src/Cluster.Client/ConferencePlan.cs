@@ -1,6 +1,6 @@
 namespace ActorCluster.Client;
 
-/// <summary>What a conference is to be like. The default is one that anybody may join at any time.</summary>
+/// <summary>The settings of a conference. By default, anyone may join at any time.</summary>
 public sealed record ConferencePlan
 {
     /// <summary>When it opens; null: at once.</summary>
@@ -9,10 +9,10 @@ public sealed record ConferencePlan
     /// <summary>How many people are expected; 0 for unknown.</summary>
     public int Expected { get; init; }
 
-    /// <summary>Most people at a time; 0 for as many as the server allows.</summary>
+    /// <summary>The maximum number of simultaneous participants; 0 for as many as the server allows.</summary>
     public int PeopleMax { get; init; }
 
-    /// <summary>Whoever comes for the first time waits until a host lets him in.</summary>
+    /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
     public bool Lobby { get; init; }
 
     /// <summary>What people may send, of audio, camera and screen; null for all.</summary>

@@ -2,67 +2,67 @@ using System.Text.Json.Serialization;
 
 namespace ActorCluster.Client;
 
-/// <summary>A conference as it stands.</summary>
+/// <summary>The current state of a conference.</summary>
 public sealed record ConferenceState
 {
-    /// <summary>After this sequence.</summary>
+    /// <summary>The sequence number of the last event included.</summary>
     [JsonIgnore]
     public long Seq { get; init; }
 
     /// <summary>When it opens, in ms since 1970; null for at once.</summary>
     public long? Starts { get; init; }
 
-    /// <summary>Most people at a time.</summary>
+    /// <summary>The maximum number of simultaneous participants.</summary>
     public int PeopleMax { get; init; }
 
-    /// <summary>Whoever comes for the first time waits until a host lets him in.</summary>
+    /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
     public bool Lobby { get; init; }
 
     /// <summary>What people may send: audio, camera, screen.</summary>
     public IReadOnlyList<string> Media { get; init; } = [];
 
-    /// <summary>Over which node its audio and video go; null for none.</summary>
+    /// <summary>The node that carries the audio and video; null if there is none.</summary>
     public string? Node { get; init; }
 
-    /// <summary>No stranger may come in.</summary>
+    /// <summary>Whether new users are kept out.</summary>
     public bool Locked { get; init; }
 
-    /// <summary>For good.</summary>
+    /// <summary>Whether the conference has ended permanently.</summary>
     public bool Ended { get; init; }
 
     /// <summary>Its hosts want audio and video to stay on the node where they are.</summary>
     public bool Pinned { get; init; }
 
-    /// <summary>Who may let others in, mute and remove them, whether in it or not.</summary>
+    /// <summary>The users who may admit, mute and remove others, whether or not they are present.</summary>
     public IReadOnlyList<string> Hosts { get; init; } = [];
 
-    /// <summary>Who is in it, the earliest first.</summary>
+    /// <summary>The participants, the earliest first.</summary>
     public IReadOnlyList<ConferencePerson> People { get; init; } = [];
 
-    /// <summary>Who waits to be let in, the earliest first.</summary>
+    /// <summary>The users who are waiting to be admitted, the earliest first.</summary>
     public IReadOnlyList<string> Waiting { get; init; } = [];
 }
 
-/// <summary>Somebody in a conference.</summary>
+/// <summary>A participant in a conference.</summary>
 public sealed record ConferencePerson
 {
-    /// <summary>Who.</summary>
+    /// <summary>The user's name.</summary>
     public string User { get; init; } = "";
 
-    /// <summary>Is not heard.</summary>
+    /// <summary>Whether the participant is muted.</summary>
     public bool Muted { get; init; }
 
-    /// <summary>Wants to speak.</summary>
+    /// <summary>Whether the participant has raised their hand.</summary>
     public bool Hand { get; init; }
 
-    /// <summary>What he says that he sends: audio, camera, screen.</summary>
+    /// <summary>The media that the user reports sending: audio, camera, screen.</summary>
     public IReadOnlyList<string> Media { get; init; } = [];
 }
 
-/// <summary>What somebody did in a conference, or to a room.</summary>
+/// <summary>An action that a user performed in a conference or on a room.</summary>
 /// <param name="Act">Such as <c>mute</c> (docs/client-protocol.md).</param>
-/// <param name="Whom">To whom; empty where it concerns all.</param>
-/// <param name="Media">With <c>send</c>: what he sends from now on.</param>
+/// <param name="Whom">The target user; empty if the action applies to everyone.</param>
+/// <param name="Media">For <c>send</c>: the media that the user sends from now on.</param>
 public sealed record ConferenceDeed(string Act, string Whom, IReadOnlyList<string> Media);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]

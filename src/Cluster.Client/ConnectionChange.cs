@@ -9,7 +9,9 @@ public abstract record ConnectionChange
 
     /// <summary>A node welcomed the client; commands flow.</summary>
     /// <param name="Node">The node's name.</param>
-    /// <param name="Resumed">False on the first welcome, and when the server issued a new client id (see <see cref="ClientResetException"/>).</param>
+    /// <param name="Resumed">
+    /// False on the first welcome, and when the server issued a new client id (see <see cref="ClientResetException"/>).
+    /// </param>
     public sealed record Connected(string Node, bool Resumed) : ConnectionChange;
 
     /// <summary>The connection is gone; the next host is tried, after a random pause where the server asked for one.</summary>
@@ -30,7 +32,10 @@ public abstract record ConnectionChange
     /// <param name="Message">The server's words.</param>
     public sealed record FrameRefused(string Code, string Message) : ConnectionChange;
 
-    /// <summary>The client does nothing any more, though nobody disposed it: the server refuses the user, or a handler threw. Make another client.</summary>
+    /// <summary>
+    /// The client does nothing any more, though nobody disposed it: the server refuses the user, or a handler threw. Make another
+    /// client.
+    /// </summary>
     /// <param name="Code">One of <see cref="ErrorCodes"/>.</param>
     /// <param name="Reason">Why, for people.</param>
     public sealed record Ended(string Code, string Reason) : ConnectionChange;

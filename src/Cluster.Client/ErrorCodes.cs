@@ -6,7 +6,10 @@ public static class ErrorCodes
     /// <summary>The user is not a member of the room; join it first.</summary>
     public const string NotInRoom = "NotInRoom";
 
-    /// <summary>A room cannot be streamed: the server hosts no chat rooms. Comes with <see cref="RoomEnded"/>, never as the refusal of a command.</summary>
+    /// <summary>
+    /// A room cannot be streamed because the server hosts no chat rooms. This code comes with <see cref="RoomEnded"/>, never as
+    /// the rejection of a command.
+    /// </summary>
     public const string NoSuchRoom = "NoSuchRoom";
 
     /// <summary>A room to be created exists.</summary>
@@ -21,13 +24,16 @@ public static class ErrorCodes
     /// <summary>A command is unknown or lacks a field.</summary>
     public const string BadCommand = "BadCommand";
 
-    /// <summary>A command's id is below the window in which the server recognises repeats: this sending took no effect, an earlier one may have.</summary>
+    /// <summary>
+    /// A command's id is below the window in which the server recognises retries. This attempt had no effect, but an earlier one
+    /// may have.
+    /// </summary>
     public const string TooOld = "TooOld";
 
     /// <summary>A room has as many members as it may have.</summary>
     public const string RoomFull = "RoomFull";
 
-    /// <summary>One connection follows as many rooms as it may. The user is a member all the same.</summary>
+    /// <summary>The connection has reached its limit of room subscriptions. The user is still a member.</summary>
     public const string TooManyRooms = "TooManyRooms";
 
     /// <summary>The room failed at the command; whether it took effect is unknown.</summary>
@@ -54,22 +60,22 @@ public static class ErrorCodes
     /// <summary>A frame of the client is longer than the server accepts.</summary>
     public const string FrameTooLong = "FrameTooLong";
 
-    /// <summary>Conferences: the user waits until a host lets him in, or until it opens.</summary>
+    /// <summary>Conferences: the user is waiting until a host admits them or the conference opens.</summary>
     public const string Waiting = "Waiting";
 
-    /// <summary>Conferences: no stranger may come in.</summary>
+    /// <summary>Conferences: the conference is locked to new users.</summary>
     public const string Locked = "Locked";
 
     /// <summary>There is no such private room, or the user may not join it.</summary>
     public const string NotInvited = "NotInvited";
 
-    /// <summary>The user's role does not let him, or the server's own rules.</summary>
+    /// <summary>The user's role or the server's own rules do not allow this.</summary>
     public const string NotAllowed = "NotAllowed";
 
     /// <summary>A node of the cluster runs a release that does not know the command. It works once all are updated.</summary>
     public const string NotSupported = "NotSupported";
 
-    /// <summary>Nobody speaks in the room or joins it now.</summary>
+    /// <summary>The room is closed to messages and joins.</summary>
     public const string Closed = "Closed";
 
     /// <summary>A room keeps one owner.</summary>
@@ -78,7 +84,10 @@ public static class ErrorCodes
     /// <summary>There is no message of that sequence, or not of this user.</summary>
     public const string NoSuchMessage = "NoSuchMessage";
 
-    /// <summary>There is no such file, or it is not for this user; to be said, a file must be his own, of that room, and of no message yet.</summary>
+    /// <summary>
+    /// The file does not exist, or this user may not access it. To be attached, a file must be the user's own, belong to that
+    /// room, and not be part of a message yet.
+    /// </summary>
     public const string NoSuchFile = "NoSuchFile";
 
     /// <summary>A file has more than 25 MB, or is longer than was announced.</summary>
@@ -87,19 +96,19 @@ public static class ErrorCodes
     /// <summary>A file has no content.</summary>
     public const string FileEmpty = "FileEmpty";
 
-    /// <summary>A file did not come whole, several times.</summary>
+    /// <summary>A file transfer was incomplete several times.</summary>
     public const string FileCutOff = "FileCutOff";
 
-    /// <summary>The user has brought too many files that no message carries; they go after a day.</summary>
+    /// <summary>The user has uploaded too many files that are not attached to a message. They are deleted after a day.</summary>
     public const string TooManyFiles = "TooManyFiles";
 
     /// <summary>A page of that origin may not connect.</summary>
     public const string ForeignOrigin = "ForeignOrigin";
 
-    /// <summary>The node has as many connections as it takes.</summary>
+    /// <summary>The node has reached its connection limit.</summary>
     public const string Full = "Full";
 
-    /// <summary>Another client has the token of this one. The client mends it by itself.</summary>
+    /// <summary>Another client uses this client's token. The client recovers automatically.</summary>
     public const string IdUsed = "IdUsed";
 
     /// <summary>Conferences: it has ended.</summary>
@@ -108,28 +117,33 @@ public static class ErrorCodes
     /// <summary>A moderator of the room, or a host of the conference, removed the user.</summary>
     public const string Removed = "Removed";
 
-    /// <summary>Conferences: only a host may do that, or only the person himself.</summary>
+    /// <summary>Conferences: only a host, or only the affected user, may do this.</summary>
     public const string NotHost = "NotHost";
 
     /// <summary>Nobody of that name is there, or waits to be let in.</summary>
     public const string NobodyThere = "NobodyThere";
 
-    /// <summary>Conferences: one host stays.</summary>
+    /// <summary>Conferences: the last host cannot be removed or demoted.</summary>
     public const string LastHost = "LastHost";
 
-    /// <summary>Conferences: it is not for such media.</summary>
+    /// <summary>Conferences: this kind of media is not allowed.</summary>
     public const string MediaNotAllowed = "MediaNotAllowed";
 
     /// <summary>The client's own: no host welcomed the client.</summary>
     public const string Unreachable = "Unreachable";
 
-    /// <summary>The client's own: the server takes the client for another user than before, as where somebody else has signed in; it has ended.</summary>
+    /// <summary>
+    /// The client's own: the server takes the client for another user than before, as where somebody else has signed in; it has
+    /// ended.
+    /// </summary>
     public const string OtherUser = "OtherUser";
 
     /// <summary>The client's own: the server issued a new client id; see <see cref="ClientResetException"/>.</summary>
     public const string ClientReset = "ClientReset";
 
-    /// <summary>The client's own: <see cref="ClusterClientOptions.WaitingMax"/> commands wait for a connection already; nothing was sent.</summary>
+    /// <summary>
+    /// The client's own: <see cref="ClusterClientOptions.WaitingMax"/> commands wait for a connection already; nothing was sent.
+    /// </summary>
     public const string TooManyWaiting = "TooManyWaiting";
 
     /// <summary>The client's own: an event handler threw, which ended the client.</summary>

@@ -4,32 +4,32 @@ namespace ActorCluster.Client;
 /// <param name="Room">Its name for all that takes a room; <see cref="RoomAddress"/> tells what it is.</param>
 public sealed record OwnRoom(string Room)
 {
-    /// <summary>What it is shown as; empty where it has no title.</summary>
+    /// <summary>The display title; empty if the room has none.</summary>
     public string Title { get; init; } = "";
 
     /// <summary>The user's role: <c>owner</c>, <c>moderator</c>, <c>member</c> or <c>guest</c>; empty where there are none.</summary>
     public string Role { get; init; } = "";
 
-    /// <summary>He is invited and has not joined yet.</summary>
+    /// <summary>Whether the user is invited and has not joined yet.</summary>
     public bool IsInvited { get; init; }
 
-    /// <summary>The sequence of his join.</summary>
+    /// <summary>The sequence number of the user's join.</summary>
     public long Since { get; init; }
 
-    /// <summary>The room's newest sequence.</summary>
+    /// <summary>The room's newest sequence number.</summary>
     public long Head { get; init; }
 
-    /// <summary>Up to which sequence he has read (<see cref="ClusterClient.MarkReadAsync"/>).</summary>
+    /// <summary>The sequence number up to which the user has read (<see cref="ClusterClient.MarkReadAsync"/>).</summary>
     public long Read { get; init; }
 
-    /// <summary>How many messages lie behind <see cref="Read"/>.</summary>
+    /// <summary>The number of messages after <see cref="Read"/>.</summary>
     public int Unread { get; init; }
 
     /// <summary>When something last happened in it, in the server's clock; null where that is not told.</summary>
     public DateTimeOffset? At { get; init; }
 }
 
-/// <summary>Somebody who is in a room.</summary>
-/// <param name="User">Who.</param>
+/// <summary>A member of a room.</summary>
+/// <param name="User">The user's name.</param>
 /// <param name="Role"><c>owner</c>, <c>moderator</c>, <c>member</c> or <c>guest</c>; empty where there are none.</param>
 public sealed record RoomMember(string User, string Role);

@@ -1,16 +1,16 @@
 namespace ActorCluster.Client;
 
-/// <summary>How somebody is whom the user watches.</summary>
-/// <param name="User">Who.</param>
-/// <param name="IsOnline">He is connected to some node, and not invisible.</param>
+/// <summary>The presence of a watched user.</summary>
+/// <param name="User">The user's name.</param>
+/// <param name="IsOnline">Whether the user is connected to a node and not invisible.</param>
 public sealed record PersonStatus(string User, bool IsOnline)
 {
-    /// <summary>What he says of himself: <c>available</c>, <c>away</c>, <c>busy</c> or <c>doNotDisturb</c>.</summary>
+    /// <summary>The availability that the user has set: <c>available</c>, <c>away</c>, <c>busy</c> or <c>doNotDisturb</c>.</summary>
     public string Show { get; init; } = "available";
 
-    /// <summary>A line of text of his own; empty for none.</summary>
+    /// <summary>The user's status text; empty if there is none.</summary>
     public string Text { get; init; } = "";
 
-    /// <summary>When his last connection ended; null while he is online, and where that is not known.</summary>
+    /// <summary>When the user's last connection closed; null while they are online, or if it is unknown.</summary>
     public DateTimeOffset? LastSeen { get; init; }
 }

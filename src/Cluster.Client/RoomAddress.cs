@@ -2,10 +2,10 @@ using System.Text.Json;
 
 namespace ActorCluster.Client;
 
-/// <summary>What a room is.</summary>
+/// <summary>The kind of a room.</summary>
 public enum RoomKind
 {
-    /// <summary>Whoever knows its name may join.</summary>
+    /// <summary>Anyone who knows the room's name may join.</summary>
     Public,
 
     /// <summary>For those who are invited.</summary>
@@ -27,8 +27,10 @@ public static class RoomAddress
     /// <summary>Those of the kinds, in their order; a public room has none.</summary>
     private const string Marks = "\0\u0003\u0004\u0002";
 
-    /// <summary>A private room.</summary>
-    /// <param name="id">Chosen by its maker: 16 random characters or more, 64 at most, since whoever guesses it could ask to join.</param>
+    /// <summary>Returns the address of a private room.</summary>
+    /// <param name="id">
+    /// An id chosen by the room's creator. Use 16 to 64 random characters, because anyone who guesses it could ask to join.
+    /// </param>
     /// <exception cref="ArgumentException">It is null or empty.</exception>
     public static string Private(string id) => Of(RoomKind.Private, id);
 
@@ -42,7 +44,7 @@ public static class RoomAddress
     /// <exception cref="ArgumentException">It is null or empty.</exception>
     public static string Conference(string name) => Of(RoomKind.Conference, name);
 
-    /// <summary>What a room is.</summary>
+    /// <summary>Returns the kind of a room.</summary>
     /// <param name="room">As the client tells it.</param>
     public static RoomKind KindOf(string room)
     {

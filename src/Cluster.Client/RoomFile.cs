@@ -3,11 +3,14 @@ using System.Text.Json.Serialization;
 
 namespace ActorCluster.Client;
 
-/// <summary>A file that a message carries, or that the next one may.</summary>
-/// <param name="Id">By which <see cref="ClusterClient.OpenFileAsync"/> finds it.</param>
-/// <param name="Name">What whoever sent it calls it, without a path. Do not write to a place of that name unasked.</param>
-/// <param name="Type"><c>image/png</c>, <c>image/jpeg</c>, <c>image/gif</c> or <c>image/webp</c> where the server found one of these; else <c>application/octet-stream</c>.</param>
-/// <param name="Bytes">How long it is.</param>
+/// <summary>A file that is attached to a message, or can be attached to the next one.</summary>
+/// <param name="Id">The id to pass to <see cref="ClusterClient.OpenFileAsync"/>.</param>
+/// <param name="Name">The name that the sender gave, without a path. Do not write to a file of that name without asking.</param>
+/// <param name="Type">
+/// <c>image/png</c>, <c>image/jpeg</c>, <c>image/gif</c> or <c>image/webp</c> where the server found one of these; else
+/// <c>application/octet-stream</c>.
+/// </param>
+/// <param name="Bytes">The size in bytes.</param>
 public sealed record RoomFile(string Id, string Name, string Type, long Bytes);
 
 /// <summary>Why the server did not take or give a file.</summary>

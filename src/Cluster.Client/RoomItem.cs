@@ -1,6 +1,6 @@
 namespace ActorCluster.Client;
 
-/// <summary>What an item of a room's stream tells.</summary>
+/// <summary>The kind of an item in a room's stream.</summary>
 public enum RoomItemKind
 {
     /// <summary><see cref="RoomItem.User"/> made the room and is its first member.</summary>
@@ -27,7 +27,9 @@ public enum RoomItemKind
     /// <summary>Conferences: <see cref="RoomItem.User"/> waits to be let in.</summary>
     Waits,
 
-    /// <summary><see cref="RoomItem.User"/> did <see cref="RoomItem.Deed"/>: in a conference, or to a room or somebody's role in it.</summary>
+    /// <summary>
+    /// <see cref="RoomItem.User"/> did <see cref="RoomItem.Deed"/>: in a conference, or to a room or somebody's role in it.
+    /// </summary>
     Did,
 
     /// <summary>The message <see cref="RoomItem.Of"/> reads <see cref="RoomItem.Text"/> from now on.</summary>
@@ -36,10 +38,16 @@ public enum RoomItemKind
     /// <summary>The text of the message <see cref="RoomItem.Of"/> is gone.</summary>
     Deleted,
 
-    /// <summary><see cref="RoomItem.User"/> gave the message <see cref="RoomItem.Of"/> the emoji <see cref="RoomItem.Text"/>, or took it back.</summary>
+    /// <summary>
+    /// <see cref="RoomItem.User"/> gave the message <see cref="RoomItem.Of"/> the emoji <see cref="RoomItem.Text"/>, or took it
+    /// back.
+    /// </summary>
     Reacted,
 
-    /// <summary><see cref="RoomItem.User"/> pinned the message <see cref="RoomItem.Of"/>, or with <see cref="RoomItem.IsTakenBack"/> unpinned it.</summary>
+    /// <summary>
+    /// <see cref="RoomItem.User"/> pinned the message <see cref="RoomItem.Of"/>, or with <see cref="RoomItem.IsTakenBack"/>
+    /// unpinned it.
+    /// </summary>
     Pinned,
 }
 
@@ -47,7 +55,7 @@ public enum RoomItemKind
 /// <param name="From">The first sequence covered: the last item's <see cref="Seq"/> + 1. Equal to <see cref="Seq"/> but in digests.</param>
 /// <param name="Seq">The last sequence covered, from 1.</param>
 /// <param name="Kind">What happened.</param>
-/// <param name="User">Who did it; empty in a digest.</param>
+/// <param name="User">The acting user; empty in a digest.</param>
 /// <param name="Text">What was said, which may be empty; what a message reads now, a reaction's emoji, a room's new title or topic.</param>
 /// <param name="At">When the room recorded it, in the server's clock.</param>
 /// <param name="JoinedCount">Digests: how many joined.</param>
@@ -91,29 +99,34 @@ public readonly record struct RoomItem(
 /// <param name="Items">At least one, in order.</param>
 public sealed record RoomItems(string Room, IReadOnlyList<RoomItem> Items);
 
-/// <summary>The stream of a room ended without a <see cref="ClusterClient.LeaveAsync"/> of this client. The room's cursor is forgotten.</summary>
+/// <summary>
+/// The stream of a room ended without a <see cref="ClusterClient.LeaveAsync"/> of this client. The room's cursor is forgotten.
+/// </summary>
 /// <param name="Room">The room.</param>
 /// <param name="Code">Why, as a code: <see cref="ErrorCodes.NotInRoom"/> as a rule.</param>
 /// <param name="Message">Why, for people.</param>
 public sealed record RoomEnded(string Room, string Code, string Message);
 
-/// <summary>The client was away, and more happened than <see cref="ClusterClientOptions.NewestMax"/>.</summary>
+/// <summary>The client was disconnected and missed more items than <see cref="ClusterClientOptions.NewestMax"/>.</summary>
 /// <param name="Room">The room.</param>
-/// <param name="After">What lies between the last item told and this one was left out; <see cref="ClusterClient.HistoryAsync"/> has it.</param>
+/// <param name="After">
+/// Items between the last delivered item and this sequence number were skipped; <see cref="ClusterClient.HistoryAsync"/> returns
+/// them.
+/// </param>
 public sealed record RoomSkipped(string Room, long After);
 
 /// <summary>A room no longer has its newest items.</summary>
-/// <param name="Room">Which.</param>
+/// <param name="Room">The room.</param>
 /// <param name="After">The last item that still stands. Edits and deletions after it are undone too, so read earlier pages again.</param>
 public sealed record RoomRewound(string Room, long After);
 
-/// <summary>Somebody writes something now. It is told again every 5 s.</summary>
-/// <param name="Room">Where.</param>
-/// <param name="User">Who.</param>
+/// <summary>A user is typing. The notification is repeated every 5 s.</summary>
+/// <param name="Room">The room.</param>
+/// <param name="User">The user's name.</param>
 public sealed record RoomTyping(string Room, string User);
 
 /// <summary>The answer to <see cref="ClusterClient.JoinAsync"/>.</summary>
-/// <param name="Seq">The sequence of the user's join.</param>
+/// <param name="Seq">The sequence number of the user's join.</param>
 /// <param name="Members">How many members the room has after the item <see cref="Head"/>, the user included.</param>
 public readonly record struct Joined(long Seq, int Members)
 {
@@ -123,16 +136,25 @@ public readonly record struct Joined(long Seq, int Members)
     /// <summary>The room's newest sequence when it was answered.</summary>
     public long Head { get => _head ?? Seq; init => _head = value == Seq ? null : value; }
 
-    /// <summary>Behind which sequence the stream begins: <see cref="Seq"/>, but after <see cref="ClusterClient.JoinNewestAsync"/>.</summary>
+    /// <summary>
+    /// The sequence number after which the stream begins. It equals <see cref="Seq"/>, except after
+    /// <see cref="ClusterClient.JoinNewestAsync"/>.
+    /// </summary>
     public long After { get => _after ?? Seq; init => _after = value == Seq ? null : value; }
 }
 
 /// <summary>The answer to <see cref="ClusterClient.HistoryAsync"/>.</summary>
 /// <param name="Items">In order; fewer than asked for where the answer would be too large.</param>
 /// <param name="Head">The room's newest sequence: there is more while the last item's <see cref="RoomItem.Seq"/> is below it.</param>
-/// <param name="IsStale">The store is away, and this is what the node remembers of a room that this connection follows: what others were told since may be missing.</param>
+/// <param name="IsStale">
+/// Whether the database is unavailable and the page comes from the node's cache of a room to which this connection subscribes.
+/// Items that others have received since may be missing.
+/// </param>
 public sealed record HistoryPage(IReadOnlyList<RoomItem> Items, long Head, bool IsStale = false)
 {
-    /// <summary>Above 0 where some of what was asked for is not kept any more, or not for this user: the sequence of the oldest item that he gets.</summary>
+    /// <summary>
+    /// The sequence number of the oldest item that the user can read. It is above 0 only if some requested items are no longer
+    /// kept, or are not visible to this user.
+    /// </summary>
     public long Begins { get; init; }
 }

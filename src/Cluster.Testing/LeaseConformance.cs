@@ -5,7 +5,10 @@ using Xunit;
 
 namespace ActorCluster.Testing;
 
-/// <summary>What Akka.NET relies on in any <see cref="Lease"/>. Derive a test class from it, for ours on your database or for one of your own.</summary>
+/// <summary>
+/// What Akka.NET relies on in any <see cref="Lease"/>. Derive a test class from it, for ours on your database or for one of your
+/// own.
+/// </summary>
 public abstract class LeaseConformance : IAsyncLifetime
 {
     private readonly List<ActorSystem> _systems = [];

@@ -13,8 +13,11 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Testing;
 
-/// <summary>Real nodes with rooms and presence in a test's process, linked over loopback, on an SQLite file of their own. Times are those of production.</summary>
-/// <param name="output">Gets what the nodes have logged, at the end.</param>
+/// <summary>
+/// Runs real nodes with rooms and presence in the test process, linked over loopback and on their own SQLite file. Timings are
+/// the same as in production.
+/// </summary>
+/// <param name="output">Receives the nodes' log at the end.</param>
 public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
 {
     internal static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
@@ -25,13 +28,13 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     private readonly ConcurrentQueue<TestNode> _nodes = [];
     private readonly ConcurrentQueue<string> _notes = [];
 
-    /// <summary>What your program adds after <c>WithClusterNode</c>. Run for each life of each node.</summary>
+    /// <summary>What your application adds after <c>WithClusterNode</c>. It runs for each incarnation of each node.</summary>
     public Action<AkkaConfigurationBuilder> With { get; init; } = _ => { };
 
-    /// <summary>Services of your program, by the node's name.</summary>
+    /// <summary>Adds your application's services, given the node's name.</summary>
     public Action<string, IServiceCollection> Services { get; init; } = (_, _) => { };
 
-    /// <summary>Settings, by the node's name.</summary>
+    /// <summary>Changes the settings, given the node's name.</summary>
     public Action<string, ClusterOptions> Settings { get; init; } = (_, _) => { };
 
     /// <summary>The newest 10,000 lines that nodes have logged, with what was done to them in between.</summary>
@@ -46,7 +49,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
 
     internal IEnumerable<TestNode> Nodes => _nodes;
 
-    /// <summary>Waits until all of them serve, together and with nobody else.</summary>
+    /// <summary>Waits until all the given nodes serve together, and with no other node.</summary>
     /// <exception cref="TimeoutException">Not within a minute.</exception>
     public static async Task ServeAsync(params TestNode[] nodes)
     {
@@ -54,12 +57,14 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
             await served.ConfigureAwait(false);
     }
 
-    /// <summary>Looks again and again until something is so, and returns what it found then. A look that throws counts as not yet.</summary>
-    /// <param name="expected">In words, for the message.</param>
-    /// <param name="look">Finds how it is.</param>
-    /// <param name="isSo">Whether that is it.</param>
+    /// <summary>Polls until a condition holds, and returns the value found. A poll that throws counts as not yet satisfied.</summary>
+    /// <param name="expected">A description of the condition, for the error message.</param>
+    /// <param name="look">Reads the current value.</param>
+    /// <param name="isSo">Tests the value.</param>
     /// <param name="within">A minute by default.</param>
-    /// <exception cref="TimeoutException">What was expected, and what was found last.</exception>
+    /// <exception cref="TimeoutException">
+    /// The condition did not hold in time. The message gives the expectation and the last value.
+    /// </exception>
     public static async Task<T> UntilAsync<T>(string expected, Func<Task<T>> look, Func<T, bool> isSo, TimeSpan? within = null)
     {
         ArgumentNullException.ThrowIfNull(look);
@@ -90,9 +95,11 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     public static Task UntilAsync(string expected, Func<bool> isSo, TimeSpan? within = null) => UntilAsync(expected, isSo, so => so, within);
 
     /// <summary>Starts a node, without waiting for it.</summary>
-    /// <param name="name">That of one which has crashed or stopped brings it back, without its cuts.</param>
+    /// <param name="name">
+    /// The node's name. The name of a crashed or stopped node restarts that node, without its network partitions.
+    /// </param>
     /// <param name="store">A connection string of PostgreSQL, or another file.</param>
-    /// <param name="port">For its links; a free one by default.</param>
+    /// <param name="port">The port for its links; a free one by default.</param>
     public TestNode Start(string name, string? store = null, int? port = null)
     {
         var node = new TestNode(this, name, store ?? Store, port ?? FreePort());
@@ -121,7 +128,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
         if (_notes.Count > NotesMax) _notes.TryDequeue(out _);
     }
 
-    /// <summary>Waits until a node has logged that.</summary>
+    /// <summary>Waits until a node has logged the given text.</summary>
     public Task NotedAsync(string text) => UntilAsync($"a node says '{text}'", () => _notes.Any(n => n.Contains(text, StringComparison.Ordinal)));
 
     /// <summary>Ends all nodes and removes their files.</summary>

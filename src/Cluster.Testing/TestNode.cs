@@ -18,7 +18,10 @@ using Direction = Akka.Remote.Transport.ThrottleTransportAdapter.Direction;
 
 namespace ActorCluster.Testing;
 
-/// <summary>A node of a <see cref="TestCluster"/> with all its lives: when it is declared out it begins anew, as a program does. Cuts outlast that.</summary>
+/// <summary>
+/// A node of a <see cref="TestCluster"/> across all its incarnations. When it is downed it rejoins, as in production. Network
+/// partitions remain in effect after that.
+/// </summary>
 public sealed class TestNode
 {
     private readonly TestCluster _cluster;
@@ -39,28 +42,28 @@ public sealed class TestNode
         Ended = Task.Run(() => ClusterHost.RunAsync([], Build));
     }
 
-    /// <summary>As it was started.</summary>
+    /// <summary>The name with which the node was started.</summary>
     public string Name { get; }
 
-    /// <summary>Of its links, in all its lives.</summary>
+    /// <summary>The port of the node's links, in all its incarnations.</summary>
     public int Port { get; }
 
-    /// <summary>With the code with which its process would exit.</summary>
+    /// <summary>Completes when the node ends, with the code with which its process would exit.</summary>
     public Task<int> Ended { get; }
 
-    /// <summary>How often it has begun.</summary>
+    /// <summary>The number of incarnations that the node has started.</summary>
     public int Lives => _lives;
 
-    /// <summary>It is a member, has the store, and has started all that your program adds.</summary>
+    /// <summary>Whether the node is a member, reaches the database, and has started everything that your application adds.</summary>
     public bool IsServing => !_isOver && !_plug.IsFrozen && _node is { State.State: HostState.Serving } node && node == _started;
 
-    /// <summary>Of its present life, like all services.</summary>
+    /// <summary>The actor system of the current incarnation. All other services belong to that incarnation too.</summary>
     public ActorSystem System => Get<ActorSystem>();
 
     /// <summary>Rooms, as programs on this node call them.</summary>
     public IChatRooms Rooms => Get<IChatRooms>();
 
-    /// <summary>Who runs what, as this node knows it.</summary>
+    /// <summary>The controllers, as this node sees them.</summary>
     public IControllers Controllers => Get<IControllers>();
 
     /// <summary>What <c>/cluster/status</c> would say.</summary>
@@ -72,17 +75,17 @@ public sealed class TestNode
 
     private InvalidOperationException NotBegun => new($"{Name} has not begun: await {nameof(ServesWithAsync)} first.");
 
-    /// <summary>A service of its present life.</summary>
+    /// <summary>Returns a service of the current incarnation.</summary>
     public T Get<T>()
         where T : notnull => (_host ?? throw NotBegun).Services.GetRequiredService<T>();
 
     /// <summary>A region, or another actor, that your program has registered.</summary>
     public IActorRef Region<T>() => Get<IRequiredActor<T>>().ActorRef;
 
-    /// <summary>A probe of Akka's test kit in its present life.</summary>
+    /// <summary>Creates an Akka test probe in the current incarnation.</summary>
     public TestProbe CreateTestProbe() => new(System, new XunitAssertions());
 
-    /// <summary>Waits until it serves, in this life or a later one, together with exactly these nodes.</summary>
+    /// <summary>Waits until the node serves, in this incarnation or a later one, together with exactly the given nodes.</summary>
     /// <exception cref="TimeoutException">Not within a minute; says how it is.</exception>
     /// <exception cref="InvalidOperationException">It has ended; says why.</exception>
     public async Task ServesWithAsync(params TestNode[] others)
@@ -95,36 +98,39 @@ public sealed class TestNode
         string Among(IEnumerable<string> names) => $"{Name} serves among {string.Join(", ", names.Order(StringComparer.Ordinal))}";
     }
 
-    /// <summary>From now on what is sent between this node and these vanishes.</summary>
+    /// <summary>Partitions this node from the given nodes: traffic in both directions is dropped from now on.</summary>
     public Task CutAsync(params TestNode[] others) => SetCutsAsync("is partitioned from", others, there: true, back: true);
 
-    /// <summary>From now on what this node sends to these vanishes; what they send arrives.</summary>
+    /// <summary>Drops what this node sends to the given nodes from now on. What they send still arrives.</summary>
     public Task CutOneWayAsync(params TestNode[] others) => SetCutsAsync("cannot send to", others, there: true, back: null);
 
-    /// <summary>Mends its links with these, both ways; without any, with all.</summary>
+    /// <summary>Restores the node's links with the given nodes in both directions, or with all nodes if none are given.</summary>
     public Task HealAsync(params TestNode[] others) => SetCutsAsync("is linked with", others is [] ? [.. _cluster.Nodes.Except([this])] : others, there: false, back: false);
 
-    /// <summary>From now on all that it asks of the cluster's store fails. Connections of your own are not touched.</summary>
+    /// <summary>Makes all of the node's calls to the cluster's database fail from now on. Your own connections are not affected.</summary>
     public void CutStore() => Noted("loses the database").IsStoreCut = true;
 
-    /// <summary>Gives it the store back.</summary>
+    /// <summary>Restores the node's access to the database.</summary>
     public void HealStore() => Noted("reaches the database again").IsStoreCut = false;
 
-    /// <summary>Its actors on the default dispatcher stand still, its calls to the store wait, and its links are silent. Tasks and threads of your own go on.</summary>
+    /// <summary>
+    /// Pauses the node: its actors on the default dispatcher stop, its database calls wait, and its links are silent. Your own
+    /// tasks and threads continue.
+    /// </summary>
     public Task FreezeAsync()
     {
         Noted("is frozen").Freeze();
         return ThrottleAllAsync();
     }
 
-    /// <summary>It goes on where it stood, and finds out what has happened meanwhile.</summary>
+    /// <summary>Resumes a frozen node, which then discovers what has happened in the meantime.</summary>
     public Task ThawAsync()
     {
         Noted("thaws").Thaw();
         return ThrottleAllAsync();
     }
 
-    /// <summary>Stops it in good order, thawed if it is frozen; returns the exit code.</summary>
+    /// <summary>Stops the node gracefully, resuming it first if it is frozen, and returns the exit code.</summary>
     public async Task<int> StopAsync()
     {
         if (_plug.IsFrozen) await ThawAsync().ConfigureAwait(false);

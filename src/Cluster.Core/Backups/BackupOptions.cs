@@ -5,13 +5,16 @@ namespace ActorCluster.Backups;
 /// <summary>Backups that the cluster makes by itself, on the node that runs the controller <c>backup</c>.</summary>
 public sealed class BackupOptions
 {
-    /// <summary>Where they go; empty, the default: this node makes none.</summary>
+    /// <summary>The folder for backups. If it is empty, the default, this node makes none.</summary>
     public string Folder { get; set; } = "";
 
-    /// <summary>When, as a cron expression of Quartz, which begins with the second, in the machine's time zone. Each night at three by default.</summary>
+    /// <summary>
+    /// When, as a cron expression of Quartz, which begins with the second, in the machine's time zone. Each night at three by
+    /// default.
+    /// </summary>
     public string Schedule { get; set; } = "0 0 3 * * ?";
 
-    /// <summary>How many stay, 1 to 10,000.</summary>
+    /// <summary>The number of backups to keep, 1 to 10,000.</summary>
     public int Keep { get; set; } = 7;
 
     /// <summary>The first time that is due after a moment; null for none.</summary>

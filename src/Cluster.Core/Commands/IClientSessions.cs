@@ -1,10 +1,14 @@
 namespace ActorCluster.Sessions;
 
 /// <summary>Closes client connections on all nodes, for example after a sign-out or when an account is locked. Thread-safe.</summary>
-/// <remarks>Clients connect again by themselves, so revoke the credentials first. Your authentication then decides whether they get in.</remarks>
+/// <remarks>
+/// Clients connect again by themselves, so revoke the credentials first. Your authentication then decides whether they get in.
+/// </remarks>
 public interface IClientSessions
 {
-    /// <summary>Closes all connections of a user. Returns when every member has confirmed it, or after <c>Cluster:Limits:AskTimeout</c>.</summary>
+    /// <summary>
+    /// Closes all connections of a user. Returns when every member has confirmed it, or after <c>Cluster:Limits:AskTimeout</c>.
+    /// </summary>
     /// <param name="user">The name of the connections' principal.</param>
     /// <param name="cancel">Stops the wait; connections may still be closed.</param>
     Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default);
@@ -16,7 +20,7 @@ public interface IClientSessions
     Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default);
 }
 
-/// <summary>What came of a disconnect.</summary>
+/// <summary>The result of a disconnect.</summary>
 /// <param name="Connections">How many were closed.</param>
 /// <param name="Unreached">Members that did not confirm it, and may still have such connections. Calling again is harmless.</param>
 public sealed record DisconnectResult(int Connections, IReadOnlyList<string> Unreached);

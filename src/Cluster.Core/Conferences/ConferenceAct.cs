@@ -1,50 +1,50 @@
 namespace ActorCluster.Conferences;
 
-/// <summary>What people do in a conference, beside coming, going and talking.</summary>
+/// <summary>The actions in a conference other than joining, leaving and chatting.</summary>
 public enum ConferenceAct
 {
-    /// <summary>A host opens it before its time.</summary>
+    /// <summary>A host opens the conference early.</summary>
     Start,
 
-    /// <summary>A host ends it, for good and for all.</summary>
+    /// <summary>A host ends the conference permanently for everyone.</summary>
     End,
 
-    /// <summary>A host keeps strangers out; who was in it before may come back.</summary>
+    /// <summary>A host keeps new users out; earlier participants may return.</summary>
     Lock,
 
-    /// <summary>A host lets strangers come again.</summary>
+    /// <summary>A host lets new users join again.</summary>
     Unlock,
 
-    /// <summary>A host lets somebody in who waits, or whom one had removed.</summary>
+    /// <summary>A host admits a user who is waiting or was removed.</summary>
     Admit,
 
-    /// <summary>A host removes somebody, who cannot come back by himself.</summary>
+    /// <summary>A host removes a participant, who cannot rejoin on their own.</summary>
     Remove,
 
-    /// <summary>A host makes somebody a host beside him.</summary>
+    /// <summary>A host makes another user a host too.</summary>
     Host,
 
     /// <summary>A host makes a host a guest; one host stays.</summary>
     Unhost,
 
-    /// <summary>A host mutes somebody, or somebody himself.</summary>
+    /// <summary>A host mutes a participant, or a participant mutes themselves.</summary>
     Mute,
 
-    /// <summary>Somebody is heard again; nobody can do that for him.</summary>
+    /// <summary>A participant unmutes themselves; nobody else can do it for them.</summary>
     Unmute,
 
-    /// <summary>Somebody raises his hand.</summary>
+    /// <summary>A participant raises their hand.</summary>
     Hand,
 
-    /// <summary>Somebody, or a host for him, lowers it.</summary>
+    /// <summary>A participant, or a host on their behalf, lowers their hand.</summary>
     Unhand,
 
-    /// <summary>Somebody says what he sends from now on.</summary>
+    /// <summary>A participant reports which media they send from now on.</summary>
     Send,
 
     /// <summary>A host wants audio and video to stay on the node where they are, as long as that has time.</summary>
     Pin,
 
-    /// <summary>A host lets them go elsewhere again.</summary>
+    /// <summary>A host allows audio and video to move to another node again.</summary>
     Unpin,
 }

@@ -1,6 +1,6 @@
 namespace ActorCluster.Conferences;
 
-/// <summary>What an entry of a conference's history tells.</summary>
+/// <summary>The kind of an entry in a conference's history.</summary>
 public enum ConferenceEntryKind
 {
     /// <summary>The user made the conference by joining it.</summary>
@@ -15,7 +15,7 @@ public enum ConferenceEntryKind
     /// <summary>The user came in.</summary>
     Joined,
 
-    /// <summary>The user left, waits no more, or lost his last connection.</summary>
+    /// <summary>The user left, stopped waiting, or lost their last connection.</summary>
     Left,
 
     /// <summary>The user said something in its chat.</summary>
@@ -28,11 +28,11 @@ public enum ConferenceEntryKind
     Placed,
 }
 
-/// <summary>Something that happened in a conference.</summary>
-/// <param name="Seq">Its place, without a gap from 1.</param>
-/// <param name="At">When the conference decided it, by the clock of the node that it lived on.</param>
-/// <param name="Kind">What.</param>
-/// <param name="User">Who.</param>
+/// <summary>An event in a conference.</summary>
+/// <param name="Seq">The sequence number, from 1 and without gaps.</param>
+/// <param name="At">When the conference accepted the event, by the clock of the node that hosted it.</param>
+/// <param name="Kind">The kind.</param>
+/// <param name="User">The user's name.</param>
 public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntryKind Kind, string User)
 {
     /// <summary>What was said, or why it was placed so; else empty.</summary>

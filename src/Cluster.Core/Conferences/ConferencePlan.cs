@@ -1,6 +1,6 @@
 namespace ActorCluster.Conferences;
 
-/// <summary>What a conference is to be like. The default is one that anybody may join at any time.</summary>
+/// <summary>The settings of a conference. By default, anyone may join at any time.</summary>
 public sealed record ConferencePlan
 {
     /// <summary>When it opens; hosts may come before, and open it. Null: at once.</summary>
@@ -12,10 +12,10 @@ public sealed record ConferencePlan
     /// <summary>What people may send.</summary>
     public MediaKinds Media { get; init; } = MediaKinds.All;
 
-    /// <summary>Whoever comes for the first time waits until a host lets him in.</summary>
+    /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
     public bool HasLobby { get; init; }
 
-    /// <summary>Most people at a time, 1 to 1,000.</summary>
+    /// <summary>The maximum number of simultaneous participants, 1 to 1,000.</summary>
     public int PeopleMax { get; init; } = Conference.PeopleMax;
 
     /// <summary>What is wrong with it, null for nothing.</summary>

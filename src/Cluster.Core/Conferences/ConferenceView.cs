@@ -1,11 +1,11 @@
 namespace ActorCluster.Conferences;
 
-/// <summary>A conference as it stands.</summary>
-/// <param name="Seq">After this event.</param>
-/// <param name="Plan">What it is to be like.</param>
-/// <param name="IsLocked">No stranger may come in.</param>
-/// <param name="HasEnded">For good.</param>
-/// <param name="People">Who is in it, the earliest first.</param>
+/// <summary>The current state of a conference.</summary>
+/// <param name="Seq">The sequence number of the last event included.</param>
+/// <param name="Plan">The conference's settings.</param>
+/// <param name="IsLocked">Whether new users are kept out.</param>
+/// <param name="HasEnded">Whether the conference has ended permanently.</param>
+/// <param name="People">The participants, the earliest first.</param>
 /// <param name="Waiting">Names of those who wait to be let in, the earliest first.</param>
 /// <param name="Hosts">Names of its hosts, whether they are in it or not.</param>
 public sealed record ConferenceView(
@@ -25,10 +25,10 @@ public sealed record ConferenceView(
     { IsPinned = state.IsPinned };
 }
 
-/// <summary>Somebody in a conference.</summary>
-/// <param name="Name">Who.</param>
-/// <param name="IsHost">May let others in, mute and remove them.</param>
-/// <param name="IsMuted">Is not heard.</param>
-/// <param name="HasHandUp">Wants to speak.</param>
-/// <param name="Sends">What he says that he sends.</param>
+/// <summary>A participant in a conference.</summary>
+/// <param name="Name">The user's name.</param>
+/// <param name="IsHost">Whether the participant may admit, mute and remove others.</param>
+/// <param name="IsMuted">Whether the participant is muted.</param>
+/// <param name="HasHandUp">Whether the participant has raised their hand.</param>
+/// <param name="Sends">The media that the participant reports sending.</param>
 public sealed record ConferencePerson(string Name, bool IsHost, bool IsMuted, bool HasHandUp, MediaKinds Sends);

@@ -2,53 +2,62 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Conferences;
 
-/// <summary>The conferences of the cluster, wherever they live. Thread-safe.</summary>
+/// <summary>Provides access to the cluster's conferences, on whichever node they run. Thread-safe.</summary>
 /// <remarks>
-/// Names of conferences and users have 1 to 64 characters, none of them a control character; a conference's name is used once. Each call ends in an answer, which is on stable storage,
-/// or in a <see cref="ChatRoomException"/> that says whether it may have taken effect. Who cancels ends only his waiting.
+/// Conference and user names have 1 to 64 characters and no control characters; a conference name can be used only once. Each
+/// call ends with a reply, whose effect is on stable storage, or with a <see cref="ChatRoomException"/> that says whether the
+/// command may have taken effect. Cancelling stops only the wait.
 /// </remarks>
 public interface IConferences
 {
-    /// <summary>Makes a conference, with the user its host.</summary>
-    /// <returns>Its first sequence; refused where the name was used.</returns>
-    /// <exception cref="ChatRoomException">There was no answer.</exception>
-    /// <exception cref="ArgumentException">A name is not as above, or the plan cannot be.</exception>
+    /// <summary>Creates a conference with the user as its host.</summary>
+    /// <returns>The conference's first sequence number; rejected if the name was already used.</returns>
+    /// <exception cref="ChatRoomException">No reply arrived.</exception>
+    /// <exception cref="ArgumentException">A name or the plan is invalid.</exception>
     Task<RoomReply> ScheduleAsync(string conference, string host, ConferencePlan? plan = null, CancellationToken cancel = default);
 
-    /// <summary>The user comes in, until he leaves; a new conference is made, with him its host.</summary>
-    /// <returns>The sequence since which he is in; <see cref="RoomRefusal.Waiting"/> while he waits to be let in: join again, at least every 10 s, to see.</returns>
+    /// <summary>
+    /// Adds the user to the conference until they leave. A conference that does not exist is created, with the user as its host.
+    /// </summary>
+    /// <returns>
+    /// The sequence number of the join, or <see cref="RoomRefusal.Waiting"/> while the user waits to be admitted. In that case,
+    /// join again at least every 10 s.
+    /// </returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     Task<RoomReply> JoinAsync(string conference, string user, CancellationToken cancel = default);
 
-    /// <summary>The user leaves, or waits no more.</summary>
-    /// <returns>The sequence of it, 0 where he was not there.</returns>
+    /// <summary>Removes the user from the conference or its lobby.</summary>
+    /// <returns>The sequence number of the leave, or 0 if the user was not there.</returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     Task<RoomReply> LeaveAsync(string conference, string user, CancellationToken cancel = default);
 
-    /// <summary>Says something in the conference's chat, which only its people read.</summary>
+    /// <summary>Sends a message to the conference's chat, which only its participants can read.</summary>
     /// <inheritdoc cref="IChatRooms.SayAsync" path="/param" />
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     Task<RoomReply> SayAsync(string conference, string user, string text, Guid? once = null, CancellationToken cancel = default);
 
-    /// <summary>The user does something.</summary>
-    /// <param name="conference">Which.</param>
-    /// <param name="user">Who; a host need not be in it.</param>
-    /// <param name="act">What.</param>
-    /// <param name="whom">To whom; null for himself, or where it concerns all.</param>
+    /// <summary>Performs an action on behalf of the user.</summary>
+    /// <param name="conference">The conference.</param>
+    /// <param name="user">The acting user. A host does not have to be present.</param>
+    /// <param name="act">The action.</param>
+    /// <param name="whom">The target user; null for the acting user, or if the action applies to everyone.</param>
     /// <param name="sends">With <see cref="ConferenceAct.Send"/>.</param>
-    /// <param name="cancel">Ends the waiting.</param>
-    /// <returns>The sequence of it, 0 where it was so already; refused where he may not.</returns>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The action's sequence number, or 0 if nothing changed; rejected if the user is not allowed to perform it.</returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     Task<RoomReply> DoAsync(string conference, string user, ConferenceAct act, string? whom = null, MediaKinds sends = MediaKinds.None, CancellationToken cancel = default);
 
-    /// <summary>A conference as it stands; null where nobody has made it.</summary>
+    /// <summary>Returns the current state of a conference, or null if it does not exist.</summary>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     Task<ConferenceView?> ViewAsync(string conference, CancellationToken cancel = default);
 
-    /// <summary>What happens in a conference, in order and without a gap, also while it moves. It ends when it is cancelled.</summary>
-    /// <param name="conference">Which.</param>
-    /// <param name="after">The last sequence that is known already, to go on from; 0 for all, null begins now.</param>
-    /// <param name="cancel">Ends it, as leaving the loop does.</param>
+    /// <summary>
+    /// Streams a conference's events in order and without gaps, even while it moves to another node. The stream ends when it is
+    /// cancelled.
+    /// </summary>
+    /// <param name="conference">The conference.</param>
+    /// <param name="after">The sequence number after which to continue; 0 streams all events, and null starts now.</param>
+    /// <param name="cancel">Ends the stream, as leaving the loop does.</param>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     IAsyncEnumerable<ConferenceEntry> ListenAsync(string conference, long? after = null, CancellationToken cancel = default);
 }

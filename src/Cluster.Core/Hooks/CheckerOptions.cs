@@ -2,20 +2,23 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Hooks;
 
-/// <summary>What a node does while a checker fails. Each also tells.</summary>
+/// <summary>What a node does while a checker fails. Every action also reports the failure.</summary>
 public enum CheckerDeed
 {
-    /// <summary>An event, and a warning of the doctor.</summary>
+    /// <summary>The node records an event, and the diagnostics show a warning.</summary>
     Tell,
 
-    /// <summary>The node is emptied, unless it is the last; taken back when the checker passes.</summary>
+    /// <summary>The node is drained, unless it is the last one. The drain is cancelled when the checker passes.</summary>
     Drain,
 
-    /// <summary>The node leaves in good order, and its next life joins when the checker passes.</summary>
+    /// <summary>The node leaves gracefully, and its next incarnation joins when the checker passes.</summary>
     Leave,
 }
 
-/// <summary>Something that a node looks at again and again: one of <see cref="Process"/>, <see cref="Disk"/>, <see cref="Store"/> and <see cref="Run"/>.</summary>
+/// <summary>
+/// A periodic health check of a node. Set one of <see cref="Process"/>, <see cref="Disk"/>, <see cref="Store"/> and
+/// <see cref="Run"/>.
+/// </summary>
 public sealed class CheckerOptions
 {
     /// <summary>Name of a process that must run on this machine.</summary>
@@ -24,22 +27,22 @@ public sealed class CheckerOptions
     /// <summary>A folder whose disk must have <see cref="FreeMegabytes"/>.</summary>
     public string Disk { get; set; } = "";
 
-    /// <summary>For <see cref="Disk"/>.</summary>
+    /// <summary>The free space that <see cref="Disk"/> must have, in megabytes.</summary>
     public long FreeMegabytes { get; set; } = 1_000;
 
-    /// <summary>The store must take a new connection, and answer.</summary>
+    /// <summary>Whether to check that the database accepts a new connection and responds.</summary>
     public bool Store { get; set; }
 
-    /// <summary>A program that must end with 0, as those of <see cref="HookOptions"/>.</summary>
+    /// <summary>A program that must exit with code 0, specified as in <see cref="HookOptions"/>.</summary>
     public IReadOnlyList<string> Run { get; set; } = [];
 
-    /// <summary>Between two looks, 100 ms to 1 day.</summary>
+    /// <summary>The interval between checks, 100 ms to 1 day.</summary>
     public TimeSpan Every { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>So many looks on end must fail, and later pass, before anything is done; 1 to 100.</summary>
+    /// <summary>How many consecutive checks must fail, and later pass, before the node acts; 1 to 100.</summary>
     public int Times { get; set; } = 3;
 
-    /// <summary>What is done.</summary>
+    /// <summary>The action that the node takes while the checker fails.</summary>
     public CheckerDeed Does { get; set; }
 
     internal IEnumerable<string> Faults(string name)

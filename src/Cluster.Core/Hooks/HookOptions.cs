@@ -1,21 +1,26 @@
 namespace ActorCluster.Hooks;
 
-/// <summary>Programs that this node runs, each a list: the full path, then its arguments. No shell reads them.</summary>
+/// <summary>Programs that this node runs. Each is a list of the full path and the arguments; no shell is involved.</summary>
 public sealed class HookOptions
 {
-    /// <summary>Before each life of the node joins. Where it fails, the start is refused.</summary>
+    /// <summary>Runs before each incarnation of the node joins. If it fails, the node does not start.</summary>
     public IReadOnlyList<string> NodeStart { get; set; } = [];
 
-    /// <summary>After that life has ended, unless its process was killed.</summary>
+    /// <summary>Runs after that incarnation has ended, unless its process was killed.</summary>
     public IReadOnlyList<string> NodeStop { get; set; } = [];
 
-    /// <summary>When the controller begins here. Where it fails, <see cref="ControllerStop"/> follows; after three tries other nodes get the controller.</summary>
+    /// <summary>
+    /// Runs when the controller starts on this node. If it fails, <see cref="ControllerStop"/> runs; after three attempts the
+    /// controller moves to other nodes.
+    /// </summary>
     public IReadOnlyList<string> ControllerStart { get; set; } = [];
 
-    /// <summary>When it ends here. In a planned move no other node begins before this has ended.</summary>
+    /// <summary>
+    /// Runs when the controller stops on this node. In a planned move, no other node starts it before this hook has ended.
+    /// </summary>
     public IReadOnlyList<string> ControllerStop { get; set; } = [];
 
-    /// <summary>After so long one is ended, and has failed; 1 s to 10 min.</summary>
+    /// <summary>The time after which a hook is terminated and counts as failed; 1 s to 10 min.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(10);
 
     internal TimeSpan ControllerStopsWithin => ControllerStop.Count > 0 ? Timeout : TimeSpan.Zero;

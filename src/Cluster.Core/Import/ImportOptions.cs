@@ -1,6 +1,8 @@
 namespace ActorCluster.Import;
 
-/// <summary>Files of CAMServer and Lobster that are read at each start. What the section <c>Cluster</c> says itself comes before them.</summary>
+/// <summary>
+/// Files of CAMServer and Lobster that are read at each start. What the section <c>Cluster</c> says itself comes before them.
+/// </summary>
 public sealed class ImportOptions
 {
     /// <summary>Path of CAMServer's <c>cam.ini</c>.</summary>

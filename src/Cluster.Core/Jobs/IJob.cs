@@ -1,12 +1,17 @@
 namespace ActorCluster.Jobs;
 
-/// <summary>A kind of work that is queued in the store and run by some node. Made for each attempt, with the services that its constructor asks for.</summary>
+/// <summary>
+/// A kind of job that is queued in the database and run by one of the nodes. An instance is created for each attempt, with
+/// constructor injection.
+/// </summary>
 public interface IJob
 {
-    /// <summary>One attempt. A job is recorded as done once, but may run again after a failure, even beside an attempt on a node that is cut off:
-    /// give <see cref="JobRun.Id"/> to whatever must happen once.</summary>
+    /// <summary>
+    /// Runs one attempt. A job is recorded as done once, but may run again after a failure, even concurrently with an attempt on
+    /// a partitioned node. Use <see cref="JobRun.Id"/> as an idempotency key for effects that must happen once.
+    /// </summary>
     /// <param name="run">What to do.</param>
-    /// <param name="stop">The job was cancelled, its time is over, or this node stops.</param>
+    /// <param name="stop">Cancelled when the job is cancelled or times out, or when this node stops.</param>
     /// <returns>The result, 65,536 characters at most.</returns>
     Task<string> RunAsync(JobRun run, CancellationToken stop);
 }

@@ -1,12 +1,12 @@
 namespace ActorCluster.Jobs;
 
-/// <summary>Where a job stands.</summary>
+/// <summary>The state of a job.</summary>
 public enum JobState
 {
     /// <summary>It waits for a node, or for its next attempt.</summary>
     Queued,
 
-    /// <summary>A node has it.</summary>
+    /// <summary>A node is running the job.</summary>
     Running,
 
     /// <summary>It has a result.</summary>
@@ -15,24 +15,24 @@ public enum JobState
     /// <summary>Its attempts are used up.</summary>
     Failed,
 
-    /// <summary>Somebody did not want it any more; an attempt may have had effects.</summary>
+    /// <summary>The job was cancelled; an attempt may have had effects.</summary>
     Cancelled,
 }
 
-/// <summary>A job as the ledger has it.</summary>
-/// <param name="Id">Of the job.</param>
+/// <summary>A job as recorded in the job table.</summary>
+/// <param name="Id">The job's id.</param>
 /// <param name="Kind">Name of its <see cref="IJob"/>.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="Node">That runs it, or did last; empty for none.</param>
-/// <param name="Attempts">How often it was begun.</param>
+/// <param name="State">The job's state.</param>
+/// <param name="Node">The node that runs the job or ran it last; empty if none has.</param>
+/// <param name="Attempts">How many times the job was started.</param>
 /// <param name="Progress">0 to 1.</param>
-/// <param name="DueAt">The time of its schedule that it stands for, or when it was submitted.</param>
-/// <param name="Since">When it got this state; of one that waits for its next attempt, when that may begin.</param>
-/// <param name="Result">Of one that is done; else empty.</param>
-/// <param name="Error">What ended its last attempt; empty for nothing.</param>
+/// <param name="DueAt">The scheduled time that the job stands for, or the time it was submitted.</param>
+/// <param name="Since">When the job entered this state; for a job that waits for its next attempt, when that may start.</param>
+/// <param name="Result">The result of a job that is done; otherwise empty.</param>
+/// <param name="Error">The error that ended the last attempt; empty if there was none.</param>
 public sealed record Job(
     Guid Id, string Kind, JobState State, string Node, int Attempts, double Progress, DateTimeOffset DueAt, DateTimeOffset Since, string Result, string Error)
 {
-    /// <summary>Nothing more happens to it, unless somebody has it tried again.</summary>
+    /// <summary>Whether the job has ended. It changes again only if it is retried.</summary>
     public bool HasEnded => State is not (JobState.Queued or JobState.Running);
 }

@@ -2,10 +2,10 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>A job that is queued at set times, once for each. Give it to every node that may run the controller.</summary>
+/// <summary>A job that is queued once for each scheduled time. Configure it on every node that may run the controller.</summary>
 public sealed class ScheduleOptions
 {
-    /// <summary>Its kind.</summary>
+    /// <summary>The kind of job to queue.</summary>
     public string Job { get; set; } = "";
 
     /// <summary>When, as a cron expression of Quartz, which begins with the second: <c>0 0 3 * * ?</c>.</summary>
@@ -14,13 +14,15 @@ public sealed class ScheduleOptions
     /// <summary>Time zone, as <c>Asia/Tokyo</c>.</summary>
     public string Zone { get; set; } = "UTC";
 
-    /// <summary>False pauses it, and nothing is made up for afterwards.</summary>
+    /// <summary>Whether the schedule is active. Times that pass while it is paused are not caught up.</summary>
     public bool Enabled { get; set; } = true;
 
-    /// <summary>What each job gets.</summary>
+    /// <summary>The input of each job.</summary>
     public string Input { get; set; } = "";
 
-    /// <summary>Times that passed while no controller ran are made up for if they are no older than this; 1 minute to 366 days.</summary>
+    /// <summary>
+    /// Times that were missed while no controller ran are caught up if they are no older than this; 1 minute to 366 days.
+    /// </summary>
     public TimeSpan CatchUp { get; set; } = TimeSpan.FromDays(1);
 
     internal IEnumerable<string> Faults(string name)

@@ -3,28 +3,30 @@ using System.Collections.Immutable;
 namespace ActorCluster.Media;
 
 /// <summary>Something happened in a room.</summary>
-/// <param name="Room">Which.</param>
+/// <param name="Room">The room.</param>
 public abstract record MediaEvent(string Room);
 
 /// <summary>What is sent from now on.</summary>
-/// <param name="Room">Which.</param>
+/// <param name="Room">The room.</param>
 /// <param name="Streams">All of it, by name and kind.</param>
 public sealed record MediaSending(string Room, ImmutableArray<MediaStream> Streams) : MediaEvent(Room);
 
-/// <summary>Somebody began or ceased to speak.</summary>
-/// <param name="Room">Which.</param>
-/// <param name="Person">Who.</param>
-/// <param name="IsSpeaking">Whether he speaks now.</param>
+/// <summary>A participant started or stopped speaking.</summary>
+/// <param name="Room">The room.</param>
+/// <param name="Person">The participant's name.</param>
+/// <param name="IsSpeaking">Whether the participant is speaking now.</param>
 public sealed record MediaSpeaking(string Room, string Person, bool IsSpeaking) : MediaEvent(Room);
 
-/// <summary>A connection of a person ended without having been asked to: his network went, or he closed the page. He may begin a new one.</summary>
-/// <param name="Room">Which.</param>
-/// <param name="Person">Who.</param>
+/// <summary>
+/// A participant's connection ended unexpectedly: their network failed, or they closed the page. They may open a new one.
+/// </summary>
+/// <param name="Room">The room.</param>
+/// <param name="Person">The participant's name.</param>
 /// <param name="Way">The connection.</param>
 /// <param name="Reason">As the server gives it.</param>
 public sealed record MediaDropped(string Room, string Person, MediaWay Way, string Reason) : MediaEvent(Room);
 
-/// <summary>The room has ended with its server. Open it anew, here or elsewhere, and let everybody send and choose again.</summary>
-/// <param name="Room">Which.</param>
+/// <summary>The room was lost with its server. Reopen it here or elsewhere, and have everyone publish and subscribe again.</summary>
+/// <param name="Room">The room.</param>
 /// <param name="Reason">What became of the server.</param>
 public sealed record MediaRoomLost(string Room, string Reason) : MediaEvent(Room);

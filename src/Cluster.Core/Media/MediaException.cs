@@ -1,27 +1,30 @@
 namespace ActorCluster.Media;
 
-/// <summary>A media server did not do what it was asked.</summary>
-/// <param name="kind">What may be done about it.</param>
-/// <param name="message">What failed, and the mend.</param>
-/// <param name="inner">What it met with.</param>
+/// <summary>A request to a media server failed.</summary>
+/// <param name="kind">The kind of failure, which says how to react.</param>
+/// <param name="message">What failed, and the fix.</param>
+/// <param name="inner">The exception that caused this one.</param>
 public sealed class MediaException(MediaFailure kind, string message, Exception? inner = null) : Exception(message, inner)
 {
-    /// <summary>What may be done about it.</summary>
+    /// <summary>The kind of failure, which says how to react.</summary>
     public MediaFailure Kind { get; } = kind;
 }
 
-/// <summary>Why a media server did not do what it was asked.</summary>
+/// <summary>Why a request to a media server failed.</summary>
 public enum MediaFailure
 {
-    /// <summary>It never will: mend what is asked.</summary>
+    /// <summary>The request can never succeed; fix it.</summary>
     Refused,
 
-    /// <summary>The room, the person's connection or the stream is not there, perhaps no more: begin with it anew.</summary>
+    /// <summary>The room, the participant's connection or the stream does not exist, or no longer does; create it again.</summary>
     NotThere,
 
-    /// <summary>A bound is reached; nothing changed. Ask again when somebody has left.</summary>
+    /// <summary>A limit was reached and nothing changed. Retry after a participant has left.</summary>
     Full,
 
-    /// <summary>The server is away or gives no answer in time; perhaps done. Ask again later, or another node's.</summary>
+    /// <summary>
+    /// The server is unavailable or did not respond in time, so the request may have taken effect. Retry later, or use another
+    /// node's server.
+    /// </summary>
     Unavailable,
 }

@@ -1,6 +1,6 @@
 namespace ActorCluster.Media;
 
-/// <summary>How a media server is.</summary>
+/// <summary>The state of a media server.</summary>
 /// <param name="Trouble">Why it cannot be used now; null where it can.</param>
 /// <param name="Rooms">Open rooms.</param>
 /// <param name="Connections">Connections of people, up to two each.</param>

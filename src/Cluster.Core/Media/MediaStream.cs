@@ -1,29 +1,29 @@
 namespace ActorCluster.Media;
 
-/// <summary>What one person sends of one kind.</summary>
-/// <param name="Person">Who.</param>
-/// <param name="Kind">What.</param>
+/// <summary>One kind of media that one participant sends.</summary>
+/// <param name="Person">The participant's name.</param>
+/// <param name="Kind">The kind.</param>
 public readonly record struct MediaStream(string Person, MediaKind Kind);
 
 /// <summary>What a stream shows or lets hear. A person sends at most one of each.</summary>
 public enum MediaKind
 {
-    /// <summary>His microphone.</summary>
+    /// <summary>The participant's microphone.</summary>
     Audio,
 
-    /// <summary>His camera.</summary>
+    /// <summary>The participant's camera.</summary>
     Camera,
 
-    /// <summary>His screen, or a window of it.</summary>
+    /// <summary>The participant's screen, or one window of it.</summary>
     Screen,
 }
 
 /// <summary>A person has up to two connections to a room.</summary>
 public enum MediaWay
 {
-    /// <summary>By which he sends.</summary>
+    /// <summary>The connection over which the participant sends.</summary>
     Sending,
 
-    /// <summary>By which he receives.</summary>
+    /// <summary>The connection over which the participant receives.</summary>
     Receiving,
 }

@@ -9,19 +9,22 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Notifications;
 
-/// <summary>Who is told what happens to the cluster. Give it to every node: one at a time tells.</summary>
+/// <summary>Where notifications of cluster events go. Configure this on every node; one node at a time sends them.</summary>
 public sealed class NotifyOptions
 {
-    /// <summary>By mail.</summary>
+    /// <summary>The settings for notifications by mail.</summary>
     public MailOptions Mail { get; set; } = new();
 
-    /// <summary>By a POST.</summary>
+    /// <summary>The settings for notifications by HTTP POST.</summary>
     public WebhookOptions Webhook { get; set; } = new();
 
-    /// <summary>How long the first event waits for others that go with it, and a store may be away untold; up to 1 hour.</summary>
+    /// <summary>
+    /// How long the first event waits to be batched with others, and how long the database may be unavailable before that is
+    /// reported; up to 1 hour.
+    /// </summary>
     public TimeSpan Gather { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>From one message, or one try, to the next; 1 s to 1 hour.</summary>
+    /// <summary>The pause between two messages or attempts; 1 s to 1 hour.</summary>
     public TimeSpan Pause { get; set; } = TimeSpan.FromMinutes(1);
 
     internal bool IsOn => Mail.To.Length + Webhook.Url.Length > 0;
@@ -46,22 +49,24 @@ public sealed class MailOptions
     /// <summary>The sender's address; empty: the first of <see cref="To"/>.</summary>
     public string From { get; set; } = "";
 
-    /// <summary><c>smtp://host:port</c>, with STARTTLS where another machine offers it or gets a password; or <c>smtps://host:port</c>.</summary>
+    /// <summary>
+    /// <c>smtp://host:port</c>, with STARTTLS where another machine offers it or gets a password; or <c>smtps://host:port</c>.
+    /// </summary>
     public string Server { get; set; } = "smtp://localhost";
 
-    /// <summary>For the server; empty: it asks for none.</summary>
+    /// <summary>The user name for the mail server; empty if it requires none.</summary>
     public string User { get; set; } = "";
 
-    /// <summary>Of that user.</summary>
+    /// <summary>The password of that user.</summary>
     public string Password { get; set; } = "";
 
     /// <summary>
-    /// Path of the certificate (PEM or DER) of the authority that signed the server's, for a relay with a private one. TLS is then required. Empty,
-    /// the default: the machine's authorities are trusted.
+    /// Path of the certificate (PEM or DER) of the authority that signed the server's, for a relay with a private one. TLS is
+    /// then required. Empty, the default: the machine's authorities are trusted.
     /// </summary>
     public string RootCertificate { get; set; } = "";
 
-    /// <summary>Which are told, separated by commas; all by default.</summary>
+    /// <summary>The kinds of events to send, separated by commas; all by default.</summary>
     public string Events { get; set; } = string.Join(',', ClusterEvent.Kinds);
 
     internal string[] Receivers => To.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
@@ -100,7 +105,7 @@ public sealed class MailOptions
 /// <summary>Notifications as signed JSON.</summary>
 public sealed class WebhookOptions
 {
-    /// <summary>Where to; empty, the default: nowhere.</summary>
+    /// <summary>The URL to post to. If it is empty, the default, nothing is posted.</summary>
     public string Url { get; set; } = "";
 
     /// <summary>Key of the signature, 16 characters or more. The receiver has it too, so it must not be the cluster's.</summary>

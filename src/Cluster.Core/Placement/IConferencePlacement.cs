@@ -1,12 +1,12 @@
 namespace ActorCluster.Placement;
 
-/// <summary>Tells why conferences are where they are. Thread-safe.</summary>
+/// <summary>Explains the placement of conferences. Thread-safe.</summary>
 public interface IConferencePlacement
 {
-    /// <summary>Where the audio and video of a conference are and why; where it has none yet: where they would go now. Changes nothing.</summary>
-    /// <param name="conference">Name of the conference; nobody needs to have made it.</param>
+    /// <summary>Explains which node carries a conference's media and why, or where it would be placed now. Changes nothing.</summary>
+    /// <param name="conference">The name of the conference, which does not have to exist.</param>
     /// <param name="people">How many are expected, 1 or more; null: as many as in others of its series.</param>
-    /// <returns>The node, or the reason for which it would be refused, and the figures of each node.</returns>
-    /// <exception cref="IOException">The store does not answer; ask again.</exception>
+    /// <returns>The node, or the reason why placement would be rejected, and the figures of each node.</returns>
+    /// <exception cref="IOException">The database is unavailable; try again.</exception>
     Task<PlacementDecision> ExplainAsync(string conference, int? people = null);
 }

@@ -1,9 +1,13 @@
 namespace ActorCluster.Placement;
 
-/// <summary>Chooses the node whose media server a conference uses. Register one of your own as a service: <c>services.AddSingleton&lt;IPlacementPolicy, Mine&gt;()</c>.</summary>
+/// <summary>
+/// Chooses the node whose media server a conference uses. Register one of your own as a service:
+/// <c>services.AddSingleton&lt;IPlacementPolicy, Mine&gt;()</c>.
+/// </summary>
 /// <remarks>
-/// It is called by several threads, one decision after the other in the whole cluster, and has a quarter of a second for each: answer from what it is given, without a network or a disk.
-/// Where it throws, takes longer or names no candidate, <c>weighted-participants</c> chooses, and the decision says so.
+/// It is called by several threads, one decision after the other in the whole cluster, and has a quarter of a second for each:
+/// answer from what it is given, without a network or a disk. Where it throws, takes longer or names no candidate,
+/// <c>weighted-participants</c> chooses, and the decision says so.
 /// </remarks>
 public interface IPlacementPolicy
 {

@@ -4,7 +4,10 @@ using System.Text;
 
 namespace ActorCluster.Placement;
 
-/// <summary>Which node a conference's audio and video go over, and the figures by which that was decided. <see cref="ToString"/> has one line for each node.</summary>
+/// <summary>
+/// Which node a conference's audio and video go over, and the figures by which that was decided. <see cref="ToString"/> has one
+/// line for each node.
+/// </summary>
 public sealed record PlacementDecision
 {
     /// <summary>Name of the conference.</summary>
@@ -13,7 +16,7 @@ public sealed record PlacementDecision
     /// <summary>Name of the node; null where it is refused, because it fits none.</summary>
     public string? Node { get; init; }
 
-    /// <summary>Why that node; where it is refused: why, and what would mend it.</summary>
+    /// <summary>Why that node was chosen; for a rejection, the cause and the fix.</summary>
     public required string Reason { get; init; }
 
     /// <summary>People expected.</summary>

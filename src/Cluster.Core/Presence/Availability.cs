@@ -1,20 +1,20 @@
 namespace ActorCluster.Presence;
 
-/// <summary>Whether somebody wants to be spoken to, as he says himself.</summary>
+/// <summary>The availability that a user has set.</summary>
 public enum Availability
 {
-    /// <summary>Yes.</summary>
+    /// <summary>The user is available.</summary>
     Available,
 
-    /// <summary>He is not at hand.</summary>
+    /// <summary>The user is away.</summary>
     Away,
 
-    /// <summary>If need be.</summary>
+    /// <summary>The user is busy, but can be contacted if necessary.</summary>
     Busy,
 
-    /// <summary>No: clients show no notifications.</summary>
+    /// <summary>The user does not want to be disturbed; clients show no notifications.</summary>
     DoNotDisturb,
 
-    /// <summary>Others see him as not connected.</summary>
+    /// <summary>Others see the user as offline.</summary>
     Invisible,
 }

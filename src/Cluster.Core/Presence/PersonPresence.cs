@@ -1,16 +1,16 @@
 namespace ActorCluster.Presence;
 
-/// <summary>What others may know of somebody.</summary>
-/// <param name="User">Who.</param>
-/// <param name="IsOnline">He is connected to some node, and not invisible.</param>
+/// <summary>The presence of a user as others may see it.</summary>
+/// <param name="User">The user's name.</param>
+/// <param name="IsOnline">Whether the user is connected to a node and not invisible.</param>
 public sealed record PersonPresence(string User, bool IsOnline)
 {
-    /// <summary>What he says of himself; <see cref="Availability.Available"/> while he is not online.</summary>
+    /// <summary>The availability that the user has set; <see cref="Availability.Available"/> while they are offline.</summary>
     public Availability Show { get; init; }
 
-    /// <summary>A line of text of his own; empty for none, and while he is not online.</summary>
+    /// <summary>The user's status text; empty if there is none, and while they are offline.</summary>
     public string Text { get; init; } = "";
 
-    /// <summary>When his last connection ended; null while he is online, and where that is not known.</summary>
+    /// <summary>When the user's last connection closed; null while they are online, or if it is unknown.</summary>
     public DateTimeOffset? LastSeen { get; init; }
 }

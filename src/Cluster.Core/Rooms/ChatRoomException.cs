@@ -1,13 +1,13 @@
 namespace ActorCluster.ChatRooms;
 
-/// <summary>A room, or the question who is online, got no answer.</summary>
+/// <summary>A call to a room, or a presence query, got no reply.</summary>
 /// <param name="message">What failed, and what may be done.</param>
 /// <param name="mayHaveTakenEffect">Whether the call may have taken effect, or still may.</param>
 /// <param name="isTransient">Whether the same call may succeed later.</param>
 /// <param name="inner">What it met with.</param>
 public sealed class ChatRoomException(string message, bool mayHaveTakenEffect, bool isTransient, Exception? inner = null) : Exception(message, inner)
 {
-    /// <summary>The call may have taken effect, or still may. Repeat it with the same key to be sure.</summary>
+    /// <summary>Whether the call may have taken effect, or still may. Retry it with the same idempotency key to be sure.</summary>
     public bool MayHaveTakenEffect { get; } = mayHaveTakenEffect;
 
     /// <summary>The same call may succeed later.</summary>

@@ -1,21 +1,21 @@
 namespace ActorCluster.ChatRooms;
 
-/// <summary>A room in the list of somebody's own.</summary>
+/// <summary>An entry in a user's list of rooms.</summary>
 /// <param name="Room">Its name, as all calls take it.</param>
-/// <param name="Since">Sequence of his join; 0: he is invited.</param>
-/// <param name="Role">What he may do there.</param>
+/// <param name="Since">The sequence number of the user's join; 0 if they are only invited.</param>
+/// <param name="Role">The user's role in the room.</param>
 public sealed record OwnRoom(string Room, long Since, RoomRole Role)
 {
-    /// <summary>What it is shown as; empty: its name.</summary>
+    /// <summary>The display title; if it is empty, the room's name is used.</summary>
     public string Title { get; init; } = "";
 
-    /// <summary>Sequence of its newest event.</summary>
+    /// <summary>The sequence number of the room's newest event.</summary>
     public long Head { get; init; }
 
-    /// <summary>Up to where he has read.</summary>
+    /// <summary>The sequence number up to which the user has read.</summary>
     public long Read { get; init; }
 
-    /// <summary>How many messages were said behind that.</summary>
+    /// <summary>The number of messages after the user's read position.</summary>
     public long Unread { get; init; }
 
     /// <summary>When something happened there last.</summary>

@@ -1,6 +1,6 @@
 namespace ActorCluster.ChatRooms;
 
-/// <summary>What people do with a room, beside coming, going and talking.</summary>
+/// <summary>The actions on a room other than joining, leaving and sending messages.</summary>
 public enum RoomAct
 {
     /// <summary>A member invites somebody, who may join then.</summary>
@@ -9,13 +9,13 @@ public enum RoomAct
     /// <summary>A moderator removes somebody, or takes an invitation back.</summary>
     Remove,
 
-    /// <summary>A moderator removes somebody for good.</summary>
+    /// <summary>A moderator bans a user.</summary>
     Ban,
 
-    /// <summary>A moderator lets somebody come back whom one had banned.</summary>
+    /// <summary>A moderator lifts a ban.</summary>
     Forgive,
 
-    /// <summary>An owner makes somebody an owner beside him.</summary>
+    /// <summary>An owner makes another user an owner too.</summary>
     Owner,
 
     /// <summary>An owner makes somebody a moderator.</summary>

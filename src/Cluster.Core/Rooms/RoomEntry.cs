@@ -2,7 +2,7 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.ChatRooms;
 
-/// <summary>What an entry of a room's history tells.</summary>
+/// <summary>The kind of an entry in a room's history.</summary>
 public enum RoomEntryKind
 {
     /// <summary>The user made the room.</summary>
@@ -33,12 +33,14 @@ public enum RoomEntryKind
     Pinned,
 }
 
-/// <summary>Something that happened in a room.</summary>
-/// <param name="Seq">Its place, without a gap from 1.</param>
-/// <param name="At">When the room decided it, by the clock of the node that it lived on.</param>
-/// <param name="Kind">What.</param>
-/// <param name="User">Who.</param>
-/// <param name="Text">What was said, the new text, the emoji, the title or topic; else empty. A message reads as it does now, after all changes.</param>
+/// <summary>An event in a room.</summary>
+/// <param name="Seq">The sequence number, from 1 and without gaps.</param>
+/// <param name="At">When the room accepted the event, by the clock of the node that hosted it.</param>
+/// <param name="Kind">The kind.</param>
+/// <param name="User">The user's name.</param>
+/// <param name="Text">
+/// What was said, the new text, the emoji, the title or topic; else empty. A message reads as it does now, after all changes.
+/// </param>
 public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, string User, string Text)
 {
     /// <summary>Sequence of the message that was changed, or that this one answers; 0 for none.</summary>

@@ -1,9 +1,9 @@
 namespace ActorCluster.ChatRooms;
 
-/// <summary>Who may come into a room.</summary>
+/// <summary>Determines who may join a room.</summary>
 public enum RoomKind
 {
-    /// <summary>Whoever knows its name.</summary>
+    /// <summary>Anyone who knows the room's name may join.</summary>
     Public,
 
     /// <summary>Those who are invited.</summary>

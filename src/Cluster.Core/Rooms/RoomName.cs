@@ -5,16 +5,16 @@ namespace ActorCluster.ChatRooms;
 /// <summary>Names of the rooms that are not public, for all calls that take a room. Public ones are called by their name.</summary>
 public static class RoomName
 {
-    /// <summary>A room for those who are invited.</summary>
-    /// <param name="id">1 to 64 characters. Take random ones: whoever guesses it could ask to join.</param>
-    /// <exception cref="ArgumentException">It is not as above.</exception>
+    /// <summary>Returns the name of a room for invited users.</summary>
+    /// <param name="id">1 to 64 characters. Use random ones, because anyone who guesses the id could ask to join.</param>
+    /// <exception cref="ArgumentException">The value is invalid.</exception>
     public static string Private(string id) => RoomKey.Private(ChatNames.TryForm(id) ?? throw new ArgumentException($"'{id}' cannot be the id of a private room; give 1 to {ChatNames.CharactersMax} characters that can be read.", nameof(id)));
 
     /// <summary>The conversation of two people; the order of their names is free.</summary>
     /// <exception cref="ArgumentException">One of them cannot be a user's name.</exception>
     public static string Direct(string one, string other) => RoomKey.Direct(ChatNames.User(one), ChatNames.User(other));
 
-    /// <summary>Who may come into the room of this name.</summary>
+    /// <summary>Returns the kind of the room with this name.</summary>
     public static RoomKind KindOf(string room)
     {
         ArgumentNullException.ThrowIfNull(room);

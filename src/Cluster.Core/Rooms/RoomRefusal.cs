@@ -2,10 +2,10 @@ using ActorCluster.Chat;
 
 namespace ActorCluster.ChatRooms;
 
-/// <summary>Why a room refuses; such a command took no effect.</summary>
+/// <summary>Why a room rejected a command. A rejected command had no effect.</summary>
 public enum RoomRefusal
 {
-    /// <summary>It does not.</summary>
+    /// <summary>The command was not rejected.</summary>
     None,
 
     /// <summary>The user is no member, or nobody has made the room yet: a stranger is not told which.</summary>
@@ -20,10 +20,10 @@ public enum RoomRefusal
     /// <summary>The room has <see cref="ChatRoom.MembersMax"/> members, or the conference as many people as its plan allows.</summary>
     RoomFull,
 
-    /// <summary>The user waits until a host of the conference lets him in, or until it opens; join again to see.</summary>
+    /// <summary>The user is waiting until a host admits them or the conference opens; join again to check.</summary>
     Waiting,
 
-    /// <summary>The conference lets no strangers in.</summary>
+    /// <summary>The conference is locked to new users.</summary>
     Locked,
 
     /// <summary>The conference has ended.</summary>
@@ -32,7 +32,7 @@ public enum RoomRefusal
     /// <summary>The user was removed from the conference, or banned from the room.</summary>
     Removed,
 
-    /// <summary>Only a host of the conference may do that, or only the person himself.</summary>
+    /// <summary>Only a host of the conference, or only the affected user, may do this.</summary>
     NotHost,
 
     /// <summary>Nobody of that name is there, or waits.</summary>
@@ -47,10 +47,10 @@ public enum RoomRefusal
     /// <summary>There is no such private room, or the user may not join it: a stranger is not told which.</summary>
     NotInvited,
 
-    /// <summary>The user's role does not let him.</summary>
+    /// <summary>The user's role does not allow this.</summary>
     NotAllowed,
 
-    /// <summary>Nobody speaks in the room or joins it any more.</summary>
+    /// <summary>The room is closed to messages and joins.</summary>
     Closed,
 
     /// <summary>A room keeps one owner.</summary>
@@ -62,6 +62,6 @@ public enum RoomRefusal
     /// <summary>The message has as many reactions as it may have.</summary>
     TooManyReactions,
 
-    /// <summary>A file is not there, is another's or of another room, or was said before.</summary>
+    /// <summary>A file does not exist, belongs to another user or room, or is already attached to a message.</summary>
     NoSuchFile,
 }

@@ -9,7 +9,10 @@ public sealed record RoomReply(RoomRefusal Refusal, long Seq, int Members)
     /// <summary>Sequence up to which members are counted.</summary>
     public long Head { get; init; } = Seq;
 
-    /// <summary>With a join: the sequence since which the user is a member now; 0: he is none any more, and this answers a repeat.</summary>
+    /// <summary>
+    /// For a join: the sequence number at which the user's current membership began. It is 0 if this reply answers a retry and
+    /// the user is no longer a member.
+    /// </summary>
     public long Since { get; init; } = Seq;
 
     /// <summary>With a join: the first event that the user may read; 0 for the room's first. Programs are never given it.</summary>

@@ -1,6 +1,6 @@
 namespace ActorCluster.ChatRooms;
 
-/// <summary>What somebody in a room may do, the least first.</summary>
+/// <summary>A user's role in a room, from the fewest rights to the most.</summary>
 public enum RoomRole
 {
     /// <summary>Reads and speaks.</summary>

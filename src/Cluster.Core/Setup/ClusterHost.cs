@@ -20,8 +20,9 @@ public static class ClusterHost
     /// <param name="args">The command line, handed on.</param>
     /// <param name="build">Builds the whole host: actors of the program's own must restart too.</param>
     /// <returns>
-    /// The exit code: 0 stopped gracefully; 64 rejected at start, one line on the error stream for each fault; 70 a broken invariant; 75 downed, with <c>Cluster:OnDown</c> on <c>Exit</c>;
-    /// 76 without the database for too long; 78 another database.
+    /// The exit code: 0 stopped gracefully; 64 rejected at start, one line on the error stream for each fault; 70 a broken
+    /// invariant; 75 downed, with <c>Cluster:OnDown</c> on <c>Exit</c>; 76 without the database for too long; 78 another
+    /// database.
     /// </returns>
     public static Task<int> RunAsync(string[] args, Func<string[], IHost> build) => RunAsync(args, build, CancellationToken.None);
 

@@ -16,8 +16,8 @@ namespace ActorCluster.Hosting;
 public static class ClusterNodeExtensions
 {
     /// <summary>
-    /// Lets ActorCluster run the cluster: discovery through the database, links encrypted with <c>Cluster:Secret</c>, downing and a journal.
-    /// Call it first; actors that are added after it start when the node is a member.
+    /// Lets ActorCluster run the cluster: discovery through the database, links encrypted with <c>Cluster:Secret</c>, downing and
+    /// a journal. Call it first; actors that are added after it start when the node is a member.
     /// </summary>
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
     /// <param name="section">The settings, usually <c>Configuration.GetSection("Cluster")</c>.</param>
@@ -73,7 +73,9 @@ public static class ClusterNodeExtensions
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
     public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka) => Enable<PresenceFeature>(akka, role: null);
 
-    /// <summary>Hosts the records of who is online on the members that have a role. Other nodes that make this call reach them there.</summary>
+    /// <summary>
+    /// Hosts the records of who is online on the members that have a role. Other nodes that make this call reach them there.
+    /// </summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.</param>
     /// <param name="role">An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.</param>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />

@@ -13,7 +13,7 @@ public static class JobExtensions
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
     /// <param name="kind">1 to 64 letters, digits, '-', '_' or '.'; null: of the type, as <c>export-room</c> of <c>ExportRoom</c>.</param>
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
-    /// <exception cref="ClusterStartException">The name cannot be, or is taken.</exception>
+    /// <exception cref="ClusterStartException">The name is invalid or already in use.</exception>
     public static AkkaConfigurationBuilder WithJob<T>(this AkkaConfigurationBuilder akka, string? kind = null)
         where T : class, IJob
     {

@@ -14,7 +14,8 @@ namespace ActorCluster.Hosting;
 public static class PlacedRegionExtensions
 {
     /// <summary>
-    /// As <c>WithShardRegion</c> of Akka.Cluster.Hosting, but its shards are spread by <c>Cluster:Node:Capacity</c>, and leave nodes that <see cref="IDrains"/> empties. The region starts once this node is a member.
+    /// As <c>WithShardRegion</c> of Akka.Cluster.Hosting, but its shards are spread by <c>Cluster:Node:Capacity</c>, and leave
+    /// nodes that <see cref="IDrains"/> empties. The region starts once this node is a member.
     /// </summary>
     /// <typeparam name="TKey">By which <see cref="IRequiredActor{TActor}"/> finds the region.</typeparam>
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>

@@ -11,7 +11,10 @@ namespace ActorCluster.Gateway;
 /// <summary>The control centre, and the routes behind it that the tool uses too. Mapped only where the application asks for it.</summary>
 public static class ClusterCentreEndpoint
 {
-    /// <summary>Maps the page <c>/cluster</c> and <c>/cluster/api/*</c>, for whoever meets the policy or shows a token of the tool.</summary>
+    /// <summary>
+    /// Maps the page <c>/cluster</c> and <c>/cluster/api/*</c> for callers who satisfy the policy or present a token of the
+    /// command-line tool.
+    /// </summary>
     /// <param name="endpoints">The application.</param>
     /// <param name="policy">Name of the authorization policy of your admins.</param>
     /// <returns>For further conventions, such as a host or rate limits.</returns>

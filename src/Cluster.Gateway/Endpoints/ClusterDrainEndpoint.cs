@@ -5,20 +5,27 @@ using Microsoft.AspNetCore.Routing;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The route by which an operator empties a node. Mapped only where the application asks for it.</summary>
+/// <summary>The route by which an operator drains a node. It is mapped only if the application asks for it.</summary>
 public static class ClusterDrainEndpoint
 {
     private const long SecondsMax = 30 * 24 * 60 * 60;
 
     /// <summary>
-    /// Maps <c>POST /cluster/nodes/{name}/drain</c> with the body <c>{}</c> or <c>{"within":600}</c>, in seconds: the node's rooms, presence and conferences go to others. <c>DELETE</c> of the same takes that back.
+    /// Maps <c>POST /cluster/nodes/{name}/drain</c> with the body <c>{}</c> or <c>{"within":600}</c>, in seconds: the node's
+    /// rooms, presence and conferences go to others. <c>DELETE</c> of the same takes that back.
     /// </summary>
     /// <param name="endpoints">The application.</param>
-    /// <param name="policy">Name of the authorization policy that lets somebody do it; null: whoever is signed in, by the application's default policy.</param>
-    /// <exception cref="InvalidOperationException">The application has no authorization: nobody could be let in, or everybody would be.</exception>
+    /// <param name="policy">
+    /// The name of the authorization policy that callers must satisfy; null admits any signed-in user, by the application's
+    /// default policy.
+    /// </param>
+    /// <exception cref="InvalidOperationException">
+    /// The application has no authorization: nobody could be let in, or everybody would be.
+    /// </exception>
     /// <remarks>
-    /// 200 <c>{"done":true,"reason":""}</c>: the order stands in the store. 409 with the same members: it does not, and the reason says what is the case. 400: the body is not as above. 415: it is not
-    /// <c>application/json</c>, which a foreign web page cannot send with its visitor's cookies. 401 and 403 are the application's own.
+    /// 200 <c>{"done":true,"reason":""}</c>: the drain request is stored in the database. 409 with the same members: it is not,
+    /// and the reason says why. 400: the body is invalid. 415: the body is not <c>application/json</c>, a type that a foreign web
+    /// page cannot send with its visitor's cookies. 401 and 403 come from the application.
     /// </remarks>
     public static void MapClusterDrain(this IEndpointRouteBuilder endpoints, string? policy = null)
     {

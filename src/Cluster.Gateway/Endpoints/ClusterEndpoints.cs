@@ -22,11 +22,15 @@ public static class ClusterEndpoints
         return services;
     }
 
-    /// <summary>Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files. The user is the name of <c>HttpContext.User</c>.</summary>
+    /// <summary>
+    /// Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files. The user is the name of
+    /// <c>HttpContext.User</c>.
+    /// </summary>
     /// <remarks>
-    /// A connection is closed when its cookie or token expires, or by <see cref="Sessions.IClientSessions"/>.
-    /// The application must call <c>UseWebSockets</c> before. A request that is no WebSocket gets 400, one beyond <c>Cluster:Limits:Connections</c> 503; each with one line that says why. Web pages,
-    /// which cannot read that, are told by a last frame; so are those of a foreign origin, since a browser sends the user's cookies along with them.
+    /// A connection is closed when its cookie or token expires, or by <see cref="Sessions.IClientSessions"/>. The application
+    /// must call <c>UseWebSockets</c> before. A request that is no WebSocket gets 400, one beyond
+    /// <c>Cluster:Limits:Connections</c> 503; each with one line that says why. Web pages, which cannot read that, are told by a
+    /// last frame; so are those of a foreign origin, since a browser sends the user's cookies along with them.
     /// </remarks>
     public static IEndpointConventionBuilder MapClusterGateway(this IEndpointRouteBuilder endpoints, string pattern)
     {
@@ -52,8 +56,14 @@ public static class ClusterEndpoints
         });
     }
 
-    /// <summary>Maps <c>/health/live</c> (200 while the process answers) and <c>/health/ready</c> (200 while clients may be sent here; else 503 with the reason).</summary>
-    /// <remarks>For balancers also <c>/CAMServer/healthcheck</c>: <c>{"status":200}</c> while the node is ready, does not drain and is no back end. A route of that name of the program's own comes first.</remarks>
+    /// <summary>
+    /// Maps <c>/health/live</c> (200 while the process answers) and <c>/health/ready</c> (200 while clients may be sent here;
+    /// else 503 with the reason).
+    /// </summary>
+    /// <remarks>
+    /// For balancers also <c>/CAMServer/healthcheck</c>: <c>{"status":200}</c> while the node is ready, does not drain and is no
+    /// back end. A route of that name of the program's own comes first.
+    /// </remarks>
     public static void MapClusterHealth(this IEndpointRouteBuilder endpoints)
     {
         var nodeOf = LaterOf<IGatewayNode>(endpoints);
@@ -70,7 +80,10 @@ public static class ClusterEndpoints
                 : Results.Text("""{"status":200}""", "application/json")).WithOrder(1);
     }
 
-    /// <summary>Maps <c>GET /cluster/status</c>: members, modes, shards, the last decisions, why a join is blocked, why the last life ended.</summary>
+    /// <summary>
+    /// Maps <c>GET /cluster/status</c>, which returns members, modes, shards, the latest decisions, why a join is blocked, and
+    /// why the last incarnation ended.
+    /// </summary>
     public static IEndpointConventionBuilder MapClusterStatus(this IEndpointRouteBuilder endpoints)
     {
         var nodeOf = LaterOf<IGatewayNode>(endpoints);

@@ -14,16 +14,24 @@ public static class ClusterSwitchEndpoint
     private const string RetryAfterSeconds = "10";
 
     /// <summary>
-    /// Maps <c>POST /cluster/singletons/{name}/switch</c> with the body <c>{"to":"camserver2","term":7}</c>: moves a controller, and answers when it is there or it is certain why not. The term is that of
-    /// <c>singletons</c> in <c>/cluster/status</c>: it ends this term and no other, so a repeat does nothing.
+    /// Maps <c>POST /cluster/singletons/{name}/switch</c> with the body <c>{"to":"camserver2","term":7}</c>. It moves a
+    /// controller, and responds when the move has completed or has definitely failed. Take the term from <c>singletons</c> in
+    /// <c>/cluster/status</c>: the request ends only that term, so a retry has no effect.
     /// </summary>
     /// <param name="endpoints">The application.</param>
-    /// <param name="policy">Name of the authorization policy that lets somebody switch; null: whoever is signed in, by the application's default policy.</param>
+    /// <param name="policy">
+    /// The name of the authorization policy that callers must satisfy; null admits any signed-in user, by the application's
+    /// default policy.
+    /// </param>
     /// <returns>For further conventions, such as rate limits.</returns>
-    /// <exception cref="InvalidOperationException">The application has no authorization: nobody could be let in, or everybody would be.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The application has no authorization: nobody could be let in, or everybody would be.
+    /// </exception>
     /// <remarks>
-    /// 200 <c>{"done":true,"term":8,"reason":""}</c>: it is there. 409 with the same members: it is not, and the reason says what is the case. 404: this program has no controller of that name. 503 with <c>Retry-After</c>:
-    /// 16 others wait at this node; nothing was begun. 400: the body is not as above. 415: it is not <c>application/json</c>, which a foreign web page cannot send with its visitor's cookies. 401 and 403 are the application's own.
+    /// 200 <c>{"done":true,"term":8,"reason":""}</c>: it is there. 409 with the same members: it is not, and the reason says what
+    /// is the case. 404: this program has no controller of that name. 503 with <c>Retry-After</c>: 16 others wait at this node;
+    /// nothing was begun. 400: the body is not as above. 415: it is not <c>application/json</c>, which a foreign web page cannot
+    /// send with its visitor's cookies. 401 and 403 are the application's own.
     /// </remarks>
     public static IEndpointConventionBuilder MapClusterSwitch(this IEndpointRouteBuilder endpoints, string? policy = null)
     {

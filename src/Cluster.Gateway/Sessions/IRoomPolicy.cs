@@ -2,26 +2,29 @@ using System.Security.Claims;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>A rule of the program's own in front of what rooms decide by people's roles. Register it as a service; clients of the gateway are asked for, calls of the program are not.</summary>
+/// <summary>
+/// An application rule that is checked before a room checks the user's role. Register it as a service. It applies to clients of
+/// the gateway, but not to the application's own calls.
+/// </summary>
 public interface IRoomPolicy
 {
-    /// <summary>Whether somebody may do something.</summary>
-    /// <param name="user">Who, as he is signed in.</param>
-    /// <param name="wish">What. A join makes a public room where there is none.</param>
+    /// <summary>Decides whether a user may perform an action.</summary>
+    /// <param name="user">The signed-in user.</param>
+    /// <param name="wish">The action. A join creates a public room if none exists.</param>
     /// <param name="room">The room or conference, as <c>IChatRooms</c> takes it.</param>
-    /// <returns>Null if he may, as far as this rule goes; else why not, in words for him.</returns>
+    /// <returns>Null if this rule allows the action; otherwise the reason, which is shown to the user.</returns>
     ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room);
 }
 
-/// <summary>What <see cref="IRoomPolicy"/> is asked of.</summary>
+/// <summary>The actions that <see cref="IRoomPolicy"/> checks.</summary>
 public enum RoomWish
 {
-    /// <summary>To make a room or a conference.</summary>
+    /// <summary>The user creates a room or a conference.</summary>
     Create,
 
-    /// <summary>To join one.</summary>
+    /// <summary>The user joins a room or a conference.</summary>
     Join,
 
-    /// <summary>To say something, or to change what was said.</summary>
+    /// <summary>The user sends or changes a message.</summary>
     Speak,
 }

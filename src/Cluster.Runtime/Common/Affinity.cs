@@ -1,6 +1,6 @@
 namespace ActorCluster.Hosting;
 
-/// <summary>By what the hosts are ordered that a client is told of.</summary>
+/// <summary>How the host list that a client receives is ordered.</summary>
 public enum Affinity
 {
     /// <summary>For all as in <c>Cluster:Hosts</c>, then by age: the clients of a failed node all go to the next.</summary>

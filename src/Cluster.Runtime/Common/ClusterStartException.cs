@@ -2,7 +2,9 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>A node may not start. The message is one line, or one for each fault, that names the thing, the value and the mend.</summary>
+/// <summary>
+/// A node cannot start. The message has one line for each error, which names the setting or resource, its value and the fix.
+/// </summary>
 public sealed class ClusterStartException : Exception
 {
     /// <summary>Refused at start.</summary>
@@ -17,7 +19,7 @@ public sealed class ClusterStartException : Exception
     public ClusterStartException(int exitCode, string message, Exception? cause = null)
         : base(message, cause) => ExitCode = exitCode;
 
-    /// <summary>With which the process is to end: 64, or 78 for another store.</summary>
+    /// <summary>The code with which the process should exit: 64, or 78 if the database is not the expected one.</summary>
     public int ExitCode { get; }
 
     /// <summary>The message alone: a stack says nothing to those who run the node.</summary>

@@ -1,12 +1,12 @@
 namespace ActorCluster.Diagnosis;
 
-/// <summary>Something that is wrong, and of which nothing else would tell.</summary>
+/// <summary>A problem that the diagnostics found and that nothing else would report.</summary>
 /// <param name="Kind">
-/// <c>no-coordinator</c>, <c>alive-twice</c>, <c>no-unique-key</c>, <c>two-writers</c>, <c>lost-events</c>, <c>writes-fail</c>, <c>damaged</c>
-/// or <c>settings</c>.
+/// <c>no-coordinator</c>, <c>alive-twice</c>, <c>no-unique-key</c>, <c>two-writers</c>, <c>lost-events</c>, <c>writes-fail</c>,
+/// <c>damaged</c> or <c>settings</c>.
 /// </param>
-/// <param name="IsFault">A promise does not hold; else a warning that one may not.</param>
-/// <param name="Text">The thing and its mend, for people.</param>
+/// <param name="IsFault">True if a guarantee is violated; false for a warning that one may be.</param>
+/// <param name="Text">A readable description of the problem and its fix.</param>
 public sealed record Finding(string Kind, bool IsFault, string Text)
 {
     internal const string NoCoordinator = "no-coordinator";

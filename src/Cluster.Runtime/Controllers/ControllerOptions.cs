@@ -3,13 +3,16 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Controller;
 
-/// <summary>Where a controller runs. The section <c>Cluster:Controllers:NAME</c> has the last word.</summary>
+/// <summary>Where a controller runs. The section <c>Cluster:Controllers:NAME</c> overrides these values.</summary>
 public sealed class ControllerOptions
 {
-    /// <summary>Names of the nodes that may run it, the preferred one first, separated by commas; empty, the default: all, the oldest first.</summary>
+    /// <summary>
+    /// Names of the nodes that may run it, the preferred one first, separated by commas; empty, the default: all, the oldest
+    /// first.
+    /// </summary>
     public string Hosts { get; set; } = "";
 
-    /// <summary>Which of them is wanted while several are up.</summary>
+    /// <summary>Which of those nodes is preferred while several are up.</summary>
     public SingletonMode Mode { get; set; } = SingletonMode.Sticky;
 
     internal ImmutableArray<string> HostList => CommaList.Split(Hosts);

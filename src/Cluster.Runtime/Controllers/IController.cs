@@ -1,10 +1,19 @@
 namespace ActorCluster.Controller;
 
-/// <summary>Work that must run once in the cluster. Made anew for each term, in a scope of its own, with the services that its constructor asks for.</summary>
+/// <summary>
+/// Work that must run on one node of the cluster at a time. An instance is created for each term, in its own scope and with
+/// constructor injection.
+/// </summary>
 public interface IController
 {
-    /// <summary>The work. It begins again after a pause when it ends or throws: one that has nothing to do waits.</summary>
-    /// <param name="term">This term. Ask <see cref="ControllerTerm.IsOver"/> right before each effect, and hand its number to others that can refuse an older one.</param>
-    /// <param name="stop">Cancelled when the work is to end. Nobody else begins before it has; a process whose work goes on although its term could not be kept is ended.</param>
+    /// <summary>Runs the work. If it returns or throws, it is restarted after a pause, so an idle controller should wait.</summary>
+    /// <param name="term">
+    /// The current term. Check <see cref="ControllerTerm.IsOver"/> right before each effect, and pass its fencing token to
+    /// targets that can reject an older one.
+    /// </param>
+    /// <param name="stop">
+    /// Cancelled when the work must stop. No other node starts before it has stopped. If the work continues although its term
+    /// could not be renewed, the process is terminated.
+    /// </param>
     Task RunAsync(ControllerTerm term, CancellationToken stop);
 }

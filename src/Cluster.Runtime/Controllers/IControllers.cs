@@ -2,18 +2,21 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Controller;
 
-/// <summary>The controllers that this program has, wherever they run. Thread-safe.</summary>
+/// <summary>Provides access to this application's controllers, on whichever node they run. Thread-safe.</summary>
 public interface IControllers
 {
-    /// <summary>Who runs which, as this node read it last; before it is a member, names alone.</summary>
+    /// <summary>Which node runs each controller, as this node last read it. Before the node is a member, only the names are set.</summary>
     IReadOnlyList<SingletonStatus> Status { get; }
 
-    /// <summary>Moves a controller to another node, and answers when it is there or it is certain why not: after some tenths of a second, or after 12 s where its work does not end.</summary>
-    /// <param name="name">Of the controller, as in <see cref="Status"/>.</param>
+    /// <summary>
+    /// Moves a controller to another node, and returns when the move has completed or has definitely failed. This takes a few
+    /// tenths of a second, or 12 s if the controller's work does not stop.
+    /// </summary>
+    /// <param name="name">The controller's name, as in <see cref="Status"/>.</param>
     /// <param name="to">Name of the node that is to run it.</param>
-    /// <param name="term">The term that is to end. A repeat does nothing, and says how the first one ended.</param>
-    /// <param name="cancel">Ends only the waiting.</param>
-    /// <returns>Never throws for what is the case in the cluster; the reason says it.</returns>
+    /// <param name="term">The term to end. A retry has no effect and reports the outcome of the first call.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The outcome and its reason. The state of the cluster never causes an exception.</returns>
     /// <exception cref="ArgumentException">This program has no such controller.</exception>
     Task<SwitchResult> SwitchAsync(string name, string to, long term, CancellationToken cancel = default);
 }

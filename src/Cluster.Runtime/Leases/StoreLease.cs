@@ -3,8 +3,13 @@ using Akka.Coordination;
 
 namespace ActorCluster.Leases;
 
-/// <summary>A lease of Akka.NET in SQLite or PostgreSQL, for its singletons, shards and resolver, and for work of your own. Thread-safe.</summary>
-/// <remarks>A node has it at <see cref="ConfigPath"/>. Another system names it as <c>lease-class</c>, and the database as <c>actorcluster.store.sqlite</c> or <c>.postgres</c>.</remarks>
+/// <summary>
+/// A lease of Akka.NET in SQLite or PostgreSQL, for its singletons, shards and resolver, and for work of your own. Thread-safe.
+/// </summary>
+/// <remarks>
+/// A node has it at <see cref="ConfigPath"/>. Another system names it as <c>lease-class</c>, and the database as
+/// <c>actorcluster.store.sqlite</c> or <c>.postgres</c>.
+/// </remarks>
 public sealed class StoreLease : Lease
 {
     /// <summary>What <c>use-lease</c> and <see cref="LeaseProvider.GetLease"/> take.</summary>
@@ -40,7 +45,10 @@ public sealed class StoreLease : Lease
         _keeper = LeaseRenewer.Of(system);
     }
 
-    /// <summary>Higher with each new holding; null while the lease is not held. Hand it on with effects, and refuse there what has a lower one than was seen.</summary>
+    /// <summary>
+    /// Higher with each new holding; null while the lease is not held. Hand it on with effects, and refuse there what has a lower
+    /// one than was seen.
+    /// </summary>
     public long? Token => _keeper.TokenOf(Settings);
 
     /// <inheritdoc />
@@ -49,9 +57,15 @@ public sealed class StoreLease : Lease
     /// <inheritdoc />
     public override Task<bool> Acquire(Action<Exception?>? leaseLostCallback) => _keeper.AskAsync(new LeaseWish(Settings, Takes: true, leaseLostCallback));
 
-    /// <summary>From the call on it is not held here. True once the store has it so, also where it was not held.</summary>
+    /// <summary>
+    /// Releases the lease, which this node stops holding at once. Returns true when the database has recorded the release, even
+    /// if the lease was not held.
+    /// </summary>
     public override Task<bool> Release() => _keeper.AskAsync(new LeaseWish(Settings, Takes: false, null));
 
-    /// <summary>Whether it is held, by the time that has passed since it was renewed: right also in a process that was frozen. Asks nobody.</summary>
+    /// <summary>
+    /// Whether it is held, by the time that has passed since it was renewed: right also in a process that was frozen. Asks
+    /// nobody.
+    /// </summary>
     public override bool CheckLease() => Token is not null;
 }

@@ -1,6 +1,6 @@
 namespace ActorCluster.Hosting;
 
-/// <summary>What became of an order to empty a node.</summary>
-/// <param name="Done">It stands in the store.</param>
-/// <param name="Reason">Why not, and what is the case; empty when done.</param>
+/// <summary>The result of a drain request.</summary>
+/// <param name="Done">Whether the request is stored in the database.</param>
+/// <param name="Reason">Why the request failed; empty if it is done.</param>
 public sealed record DrainAnswer(bool Done, string Reason);

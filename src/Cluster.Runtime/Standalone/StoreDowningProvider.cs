@@ -6,8 +6,11 @@ using Akka.Configuration;
 
 namespace ActorCluster.Standalone;
 
-/// <summary>Lets a database decide who is out, for any Akka.NET cluster, however its nodes find each other.</summary>
-/// <remarks>Name it as <c>akka.cluster.downing-provider-class</c>, and the database as <c>actorcluster.store.sqlite</c> or <c>.postgres</c>.</remarks>
+/// <summary>Lets a database decide which members are downed, in any Akka.NET cluster and with any discovery method.</summary>
+/// <remarks>
+/// Name it as <c>akka.cluster.downing-provider-class</c>, and the database as <c>actorcluster.store.sqlite</c> or
+/// <c>.postgres</c>.
+/// </remarks>
 public sealed class StoreDowningProvider : IDowningProvider
 {
     /// <summary>Called by Akka.Cluster.</summary>
@@ -22,8 +25,13 @@ public sealed class StoreDowningProvider : IDowningProvider
         DowningActorProps = Props.Create(() => new StoreDowning(cluster, options, rules));
     }
 
-    /// <summary>Time for a node that has lost both its links and the store to stop its actors: <c>actorcluster.down-removal-margin</c>.</summary>
-    /// <remarks>3 s with Akka's failure detector as it comes, and as much longer as that is more patient.</remarks>
+    /// <summary>
+    /// The time that a node has to stop its actors after it has lost both its links and the database:
+    /// <c>actorcluster.down-removal-margin</c>.
+    /// </summary>
+    /// <remarks>
+    /// It is 3 s with the default settings of Akka's failure detector, and grows by as much as the detector's tolerance does.
+    /// </remarks>
     public TimeSpan DownRemovalMargin { get; }
 
     /// <inheritdoc />

@@ -2,14 +2,17 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Where the cluster's data is; one of the two.</summary>
+/// <summary>The cluster's database. Set one of the two properties.</summary>
 public sealed class StoreOptions
 {
     /// <summary>SQLite file, for nodes on one machine.</summary>
     public string Sqlite { get; set; } = "";
 
-    /// <summary>Connection string of a PostgreSQL database, for nodes on several machines: <c>Host=db1;Username=chat;Password=...;Database=chat</c>, or libpq's
-    /// <c>postgres://chat:...@db1/chat</c>. Its <c>Search Path</c> names the schema, <c>actorcluster</c> by default.</summary>
+    /// <summary>
+    /// Connection string of a PostgreSQL database, for nodes on several machines:
+    /// <c>Host=db1;Username=chat;Password=...;Database=chat</c>, or libpq's <c>postgres://chat:...@db1/chat</c>. Its
+    /// <c>Search Path</c> names the schema, <c>actorcluster</c> by default.
+    /// </summary>
     public string Postgres { get; set; } = "";
 
     /// <inheritdoc cref="StoreAddress.Reach" />

@@ -3,7 +3,7 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Downing;
 
-/// <summary>Plays every cut of a cluster in virtual time, with the rules by which nodes decide and their default times.</summary>
+/// <summary>Simulates every network partition of a cluster in virtual time, with the nodes' own rules and default timings.</summary>
 public static class CutWalk
 {
     /// <summary>Seven nodes fall apart in 876 ways.</summary>
@@ -12,11 +12,11 @@ public static class CutWalk
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2);
 
-    /// <summary>What comes of each way in which the nodes can fall into two or more groups.</summary>
-    /// <param name="resolver">That of all nodes.</param>
+    /// <summary>Returns the outcome of every way to split the nodes into two or more groups.</summary>
+    /// <param name="resolver">The resolver that all nodes use.</param>
     /// <param name="nodes">2 to <see cref="NodesMax"/>.</param>
-    /// <param name="varyStore">Also each choice of groups that reach the store; else all do.</param>
-    /// <param name="witnesses">How many there are; with any, also each choice of groups that see them.</param>
+    /// <param name="varyStore">Whether to also vary which groups reach the database; otherwise all do.</param>
+    /// <param name="witnesses">The number of witnesses. If there are any, the groups that reach them are varied too.</param>
     public static IEnumerable<CutOutcome> All(ISplitBrainResolver resolver, int nodes, bool varyStore = false, int witnesses = 0)
     {
         ArgumentNullException.ThrowIfNull(resolver);

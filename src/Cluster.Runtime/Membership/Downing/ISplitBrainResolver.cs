@@ -1,13 +1,24 @@
 namespace ActorCluster.Downing;
 
-/// <summary>Says which side of a cut should go on. The store lets only the first side act, so a wrong answer costs time and never data.</summary>
-/// <remarks>A pure function that returns at once. It is asked only about rivals: who has ended, or has lost the store too, is declared out without it.</remarks>
+/// <summary>
+/// Selects which side of a network partition should survive. The database lets only the first side act, so a wrong answer costs
+/// time but never data.
+/// </summary>
+/// <remarks>
+/// It must be a pure function that returns at once. It is consulted only about competing sides: a node that has crashed, or has
+/// lost the database too, is downed without it.
+/// </remarks>
 public interface ISplitBrainResolver
 {
-    /// <summary>The same on all nodes: one with another name is refused at its start.</summary>
+    /// <summary>The resolver's name, which must be the same on all nodes. A node with a different one is rejected at startup.</summary>
     string Name { get; }
 
-    /// <summary>How long this side lets others go first before it declares out whom it does not hear, counted from <c>Cluster:Downing:StableAfter</c>.</summary>
-    /// <returns>Zero to one minute, with a second or more between sides that are to differ; null: it never does, and stops.</returns>
+    /// <summary>
+    /// Returns how long this side lets others act first before it downs the unreachable members, counted from
+    /// <c>Cluster:Downing:StableAfter</c>.
+    /// </summary>
+    /// <returns>
+    /// Zero to one minute, with at least a second between sides that should differ; null if this side never acts, and stops.
+    /// </returns>
     TimeSpan? Wait(Side side);
 }

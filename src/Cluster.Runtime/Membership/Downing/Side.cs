@@ -2,9 +2,11 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Downing;
 
-/// <summary>A cut as one node sees it.</summary>
+/// <summary>A network partition as one node sees it.</summary>
 /// <param name="Members">All members, the oldest first.</param>
-/// <param name="WitnessesSeen">How many of <c>Cluster:Downing:Witnesses</c> have answered this node since it noticed the cut.</param>
+/// <param name="WitnessesSeen">
+/// How many of <c>Cluster:Downing:Witnesses</c> have responded to this node since it detected the partition.
+/// </param>
 public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen = 0)
 {
     /// <summary>The wait of the side that should go on.</summary>

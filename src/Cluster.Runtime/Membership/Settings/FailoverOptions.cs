@@ -3,13 +3,15 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Controller;
 
-/// <summary>How controllers change their node. All nodes share it, and it can be changed while they run.</summary>
+/// <summary>How controllers fail over. All nodes share these settings, which can be changed at run time.</summary>
 public sealed class FailoverOptions
 {
-    /// <summary>False: a controller whose node is lost or stops waits for that node, or for a switch. Rooms fail over all the same.</summary>
+    /// <summary>
+    /// If false, a controller whose node is lost or stops waits for that node or for a manual switch. Rooms still fail over.
+    /// </summary>
     public bool Enabled { get; set; } = true;
 
-    /// <summary>False: it waits so where its node stops in good order.</summary>
+    /// <summary>If false, a controller whose node stops gracefully waits for that node or for a manual switch.</summary>
     public bool AtShutdown { get; set; } = true;
 
     /// <summary>For controllers that name no hosts: nodes in order of preference, separated by commas. Others follow by age.</summary>
@@ -18,7 +20,10 @@ public sealed class FailoverOptions
     /// <summary>For controllers that name no hosts and no other mode than <see cref="SingletonMode.Sticky"/>.</summary>
     public SingletonMode Mode { get; set; } = SingletonMode.Sticky;
 
-    /// <summary>When <see cref="SingletonMode.PreferFirst"/> gives a controller back, by the holder's local time: <c>22:00-05:00</c>. Empty: at any hour.</summary>
+    /// <summary>
+    /// The hours in which <see cref="SingletonMode.PreferFirst"/> moves a controller back, in the holder's local time:
+    /// <c>22:00-05:00</c>. If empty, it does so at any hour.
+    /// </summary>
     public string Hours { get; set; } = "";
 
     private (TimeOnly From, TimeOnly To)? Window =>

@@ -1,30 +1,37 @@
 namespace ActorCluster.Jobs;
 
-/// <summary>Where jobs run and for how long. All nodes share it, and it can be changed while they run.</summary>
+/// <summary>Where jobs run and for how long. All nodes share these settings, which can be changed at run time.</summary>
 public sealed class JobOptions
 {
-    /// <summary>False: all jobs run on the controller's node.</summary>
+    /// <summary>If false, all jobs run on the controller's node.</summary>
     public bool EnableLoadbalance { get; set; } = true;
 
-    /// <summary>So many jobs at a time stay on the controller's node before others get any, 0 to 1,000. With 0 it runs only what no other node can.</summary>
+    /// <summary>
+    /// How many concurrent jobs stay on the controller's node before other nodes get any, 0 to 1,000. With 0, it runs only jobs
+    /// that no other node can run.
+    /// </summary>
     public int ControllerRequestSize { get; set; }
 
-    /// <summary>In milliseconds: only kinds whose average run time is below it stay there. 0: all kinds.</summary>
+    /// <summary>
+    /// Only job kinds whose average run time is below this many milliseconds stay on the controller's node; 0 means all kinds.
+    /// </summary>
     public int ControllerThreshold { get; set; }
 
-    /// <summary>Jobs that a node runs at a time, 0 to 1,000; 0 holds all back.</summary>
+    /// <summary>How many jobs a node runs concurrently, 0 to 1,000; 0 holds all jobs back.</summary>
     public int AtOnce { get; set; } = 16;
 
-    /// <summary>How often a job may throw or be late before it has failed, 1 to 100.</summary>
+    /// <summary>How many times a job may throw or time out before it counts as failed, 1 to 100.</summary>
     public int Attempts { get; set; } = 3;
 
-    /// <summary>For one attempt, 1 s to 7 days.</summary>
+    /// <summary>The timeout of one attempt, 1 s to 7 days.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromHours(1);
 
-    /// <summary>Jobs that may wait, 1 to 1,000,000; counted once a second.</summary>
+    /// <summary>The maximum number of waiting jobs, 1 to 1,000,000. They are counted once a second.</summary>
     public int QueueMax { get; set; } = 100_000;
 
-    /// <summary>How many of the newest that are done stay in the ledger, and as many failed and cancelled ones; 100 to 1,000,000.</summary>
+    /// <summary>
+    /// How many of the newest completed jobs stay in the job table; as many failed and cancelled ones stay too. 100 to 1,000,000.
+    /// </summary>
     public int Keep { get; set; } = 100_000;
 
     internal IEnumerable<string> Faults()

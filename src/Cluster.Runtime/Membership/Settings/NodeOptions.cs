@@ -3,22 +3,26 @@ using ActorCluster.Settings;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>This node.</summary>
+/// <summary>The settings of this node.</summary>
 public sealed class NodeOptions
 {
-    /// <summary>Unique name, 1 to 64 letters, digits, '-', '_' and '.', the first a letter or digit; the machine's name by default.</summary>
+    /// <summary>
+    /// Unique name, 1 to 64 letters, digits, '-', '_' and '.', the first a letter or digit; the machine's name by default.
+    /// </summary>
     public string Name { get; set; } = Environment.MachineName;
 
     /// <summary><c>host:port</c> at which other nodes reach this one; port 0 takes a free one.</summary>
     public string Link { get; set; } = "127.0.0.1:0";
 
-    /// <summary>URL at which clients reach this node; empty: clients are told of other nodes only.</summary>
+    /// <summary>The URL at which clients reach this node. If it is empty, clients are told only about other nodes.</summary>
     public string Clients { get; set; } = "";
 
-    /// <summary>What it is for, until an operator says otherwise.</summary>
+    /// <summary>The node's mode, until an operator changes it.</summary>
     public NodeMode Mode { get; set; }
 
-    /// <summary>It announces no address of a local network, for clients or media, and comes last for controllers.</summary>
+    /// <summary>
+    /// If true, the node announces no local network address for clients or media, and is the last choice for controllers.
+    /// </summary>
     public bool DisableLan { get; set; }
 
     /// <summary>An imported file lists <see cref="Clients"/> as an address for clients, so it is announced even if it is one of a local network.</summary>
@@ -27,14 +31,19 @@ public sealed class NodeOptions
     /// <summary>Roles of the node's actor system, separated by commas.</summary>
     public string Roles { get; set; } = "";
 
-    /// <summary>Zone, empty for none: nodes with a fast network between them. <c>Placement:Links</c> says what the links between zones carry.</summary>
+    /// <summary>
+    /// The node's zone, or empty for none. A zone is a group of nodes with a fast network between them; <c>Placement:Links</c>
+    /// sets the bandwidth between zones.
+    /// </summary>
     public string Zone { get; set; } = "";
 
-    /// <summary>What this node's media server carries, 0.01 to 100; 1 is a machine of two cores.</summary>
+    /// <summary>The capacity of this node's media server, 0.01 to 100; 1 is a machine with two cores.</summary>
     public double Capacity { get; set; } = 1;
 
-    /// <summary>How long this node may miss its store on end before its process ends with code 76, so that a supervisor starts it again: by then it may reach the store by another way.
-    /// 1 s to 30 days; 0, the default, for as long as it takes.</summary>
+    /// <summary>
+    /// How long the database may be continuously unavailable before this node's process exits with code 76, so that a supervisor
+    /// restarts it and it may reach the database by another route. 1 s to 30 days; 0, the default, waits indefinitely.
+    /// </summary>
     public TimeSpan FrozenMax { get; set; } = TimeSpan.Zero;
 
     internal IEnumerable<string> Faults()
