@@ -3,7 +3,7 @@
 # ./test.sh --quick: only the tests that need no browser, balancer, other outside program, mount or namespace. Installs nothing.
 # ./test.sh --days-ahead 730 [other arguments]: the same with the wall clock of every process set forward.
 # ./test.sh --without-media: leaves out the tests with a real media server and browsers, and does not install these.
-# ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--scenario NAME] [--json]: faults on real processes and networks for so long, instead of the tests.
+# ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--scenario NAME] [--existing-cluster akka|store] [--json]: faults on real processes and networks for so long, instead of the tests.
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
 cd "$root" || exit 2

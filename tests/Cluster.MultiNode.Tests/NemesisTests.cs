@@ -28,6 +28,10 @@ public sealed class NemesisTests(ITestOutputHelper output)
         Assert.InRange((await RunAsync("--scenario", "one-link")).GetProperty("maxMs").GetInt64(), 2_000, 20_000);
 
     [Fact]
+    public async Task In_an_existing_cluster_our_downing_provider_is_faster_than_Akkas_resolver_can_be() =>
+        Assert.InRange((await RunAsync("--existing-cluster", "store", "--scenario", "killed")).GetProperty("maxMs").GetInt64(), 2_000, 15_000);
+
+    [Fact]
     public void One_seed_is_one_plan()
     {
         static string Of(int seed)

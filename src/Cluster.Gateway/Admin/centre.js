@@ -41,7 +41,7 @@ function listen() {
     if (!news) return;
     overview = { ...overview, storeFault: '', ...news };
     write($('live'), `Live from ${overview.node}`);
-    write($('alarm'), overview.storeFault && `The store does not answer: ${overview.storeFault} What you see may be old.`);
+    write($('alarm'), overview.storeFault && `The database is unavailable: ${overview.storeFault} What you see may be old.`);
     draw();
   };
 

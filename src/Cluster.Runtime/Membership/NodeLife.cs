@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics;
 using ActorCluster.Common;
-using ActorCluster.Controllers;
 using ActorCluster.Hosting;
 using ActorCluster.Storage;
 using Akka.Actor;
