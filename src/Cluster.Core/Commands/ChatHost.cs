@@ -30,6 +30,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     private readonly PresenceHoldings _holdings = new();
     private readonly PresenceWatches _watches = new();
     private readonly ITimer _clock;
+    private readonly Lock _reconnecting = new();
     private volatile Life? _life;
     private int _ticking;
 
@@ -64,6 +65,15 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         var actor = system.ActorOf(Props.Create(() => new ChatHostActor(this)), PresenceRegion.Holder);
         _life = new Life(system, actor, rooms, presence, conferences, Cluster.Get(system).SelfUniqueAddress);
         SendAgain();
+    }
+
+    /// <summary>A region was started again.</summary>
+    public void Reconnect(IActorRef? rooms, IActorRef? presence, IActorRef? conferences)
+    {
+        lock (_reconnecting)
+        {
+            if (_life is { } life) _life = life with { Rooms = rooms, Presence = presence, Conferences = conferences };
+        }
     }
 
     public Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after)
@@ -198,7 +208,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        _life = null;
+        lock (_reconnecting) _life = null;
         await _clock.DisposeAsync().ConfigureAwait(false);
         foreach (var call in _calls.Close()) call.Fail(HostFailure.Unavailable, "This node is stopping; the call may have taken effect.");
     }

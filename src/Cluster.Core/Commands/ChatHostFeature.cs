@@ -33,6 +33,8 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
     public override Task StartRegionsAsync(NodeContext context)
     {
         Host.Start(context.System, chat.Region, presence.Region, conferences.Region);
+        foreach (var feature in (RegionFeature[])[chat, presence, conferences])
+            feature.RegionRestarted += () => Host.Reconnect(chat.Region, presence.Region, conferences.Region);
         return Task.CompletedTask;
     }
 

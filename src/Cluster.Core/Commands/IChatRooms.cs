@@ -59,7 +59,8 @@ public interface IChatRooms
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The sequence number of the change, or 0 if nothing changed; rejected if the user is not allowed to make it.</returns>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<RoomReply> DoAsync(string room, string user, RoomAct act, string? whom = null, string text = "", bool isAdmin = false, CancellationToken cancel = default);
+    Task<RoomReply> DoAsync(
+        string room, string user, RoomAct act, string? whom = null, string text = "", bool isAdmin = false, CancellationToken cancel = default);
 
     /// <summary>Replaces the text of one of the user's messages, in earlier history pages too.</summary>
     /// <returns>The sequence number of the change; rejected if the message does not exist or belongs to another user.</returns>

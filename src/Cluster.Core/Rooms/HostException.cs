@@ -59,5 +59,6 @@ internal sealed class HostException(HostFailure kind, string message) : Exceptio
     }
 
     /// <summary>The same command may be sent again.</summary>
-    public bool IsRetryable => Kind is HostFailure.Busy or HostFailure.Unavailable or HostFailure.StoreUnavailable or HostFailure.Timeout or HostFailure.OutOfOrder;
+    public bool IsRetryable =>
+        Kind is HostFailure.Busy or HostFailure.Unavailable or HostFailure.StoreUnavailable or HostFailure.Timeout or HostFailure.OutOfOrder;
 }

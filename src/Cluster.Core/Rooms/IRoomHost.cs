@@ -16,7 +16,7 @@ internal interface IRoomHost
     /// <summary>Members that are up, the oldest first.</summary>
     ImmutableArray<ChatNode> Nodes { get; }
 
-    /// <summary>Rooms by what the former engine called them, where two of its names are one here: whoever goes on using such a name is to find his room.</summary>
+    /// <summary>The keys of rooms by their names in the former engine, where two of those names normalize to the same.</summary>
     IReadOnlyDictionary<string, string> FormerNames { get; }
 
     /// <summary>Carries a command to its room, repeating it by its id until it is answered; durable when the task completes.</summary>
@@ -29,7 +29,7 @@ internal interface IRoomHost
     /// <remarks>Takes its place in the room's order when it is called, not when it is awaited.</remarks>
     Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after);
 
-    /// <summary>Whether the user is a member, and the newest sequence: nothing that was acknowledged before the call is missing. On demand with what he may know of a conference.</summary>
+    /// <summary>The user's membership and the newest sequence number, including all that was acknowledged before the call.</summary>
     /// <exception cref="HostException">As above; nothing takes effect.</exception>
     Task<RoomStanding> StandingAsync(string room, string user, bool withState = false);
 

@@ -80,7 +80,10 @@ internal static class RoomWire
     private static Wire.RoomEvent ToWire(StoredEvent stored)
     {
         var wire = ToWire(stored.Event, stored.AtUnixMs, stored.Members);
-        (wire.ClientHigh, wire.ClientLow, wire.ClientSeq, wire.Mark) = (High(stored.Command.Client), Low(stored.Command.Client), stored.Command.Sequence, stored.Mark);
+        wire.ClientHigh = High(stored.Command.Client);
+        wire.ClientLow = Low(stored.Command.Client);
+        wire.ClientSeq = stored.Command.Sequence;
+        wire.Mark = stored.Mark;
         if (stored.Messages is { } messages) wire.Messages = messages;
         if (stored.Event is EditedEvent) wire.ClearText(); // It stands in the message, and goes when that is changed again.
         return wire;
@@ -112,11 +115,26 @@ internal static class RoomWire
         else wire.State = state;
         wire.Messages = snapshot.Messages;
         if (snapshot.Charter is var charter && charter != RoomCharter.None)
-            wire.Charter = new Wire.RoomSnapshot.Types.Charter { Owned = charter.IsOwned, Closed = charter.IsClosed, Banned = { charter.Banned }, Invited = { charter.Invited } };
-        foreach (var (user, seq, role) in snapshot.Members) wire.Members.Add(new Wire.RoomSnapshot.Types.Member { User = user, JoinedSeq = seq, Role = role - RoomRole.Member });
+        {
+            wire.Charter = new()
+            {
+                Owned = charter.IsOwned,
+                Closed = charter.IsClosed,
+                Banned = { charter.Banned },
+                Invited = { charter.Invited },
+            };
+        }
+        foreach (var (user, seq, role) in snapshot.Members)
+            wire.Members.Add(new Wire.RoomSnapshot.Types.Member { User = user, JoinedSeq = seq, Role = role - RoomRole.Member });
         foreach (var saved in snapshot.Clients)
         {
-            var client = new Wire.RoomSnapshot.Types.Client { High = High(saved.Client), Low = Low(saved.Client), LowWater = saved.LowWater, LastUnixMs = saved.LastUnixMs };
+            var client = new Wire.RoomSnapshot.Types.Client
+            {
+                High = High(saved.Client),
+                Low = Low(saved.Client),
+                LowWater = saved.LowWater,
+                LastUnixMs = saved.LastUnixMs,
+            };
             var hasMarks = saved.Commands.Any(c => c.Mark != 0);
             foreach (var (sequence, seq, members, mark) in saved.Commands)
             {
@@ -133,12 +151,16 @@ internal static class RoomWire
     private static RoomSnapshot From(Wire.RoomSnapshot wire) => new(
         wire.CreatedBy.Length > 0 ? wire.CreatedBy : null,
         [.. wire.Members.Select(m => new RoomMember(m.User, m.JoinedSeq, RoomRole.Member + m.Role))],
-        [.. wire.Clients.Select(c => new ClientCommands(Client(c.High, c.Low), c.LowWater, c.LastUnixMs, [.. c.Commands.Select((sequence, i) => new ExecutedCommand(sequence, c.Seqs[i], c.Members[i], c.Marks.Count > i ? c.Marks[i] : 0))]))],
+        [.. wire.Clients.Select(From)],
         StateFrom(wire.State, wire.HasConference ? wire.Conference : null))
     {
         Messages = wire.Messages,
         Charter = wire.Charter is { } charter ? new RoomCharter(charter.Owned, charter.Closed, [.. charter.Banned], [.. charter.Invited]) : RoomCharter.None,
     };
+
+    private static ClientCommands From(Wire.RoomSnapshot.Types.Client wire) => new(
+        Client(wire.High, wire.Low), wire.LowWater, wire.LastUnixMs,
+        [.. wire.Commands.Select((number, i) => new ExecutedCommand(number, wire.Seqs[i], wire.Members[i], wire.Marks.Count > i ? wire.Marks[i] : 0))]);
 
     private static Wire.RoomCall ToWire(RoomCall call)
     {
@@ -192,7 +214,8 @@ internal static class RoomWire
 
     private static Wire.RoomAnswers.Types.Item ToWire(long number, RoomReply reply)
     {
-        var wire = new Wire.RoomAnswers.Types.Item { Number = number, Refusal = (int)reply.Refusal, Seq = reply.Seq, Members = reply.Members, Head = reply.Head == reply.Seq ? 0 : reply.Head };
+        var wire = new Wire.RoomAnswers.Types.Item { Number = number, Refusal = (int)reply.Refusal, Seq = reply.Seq, Members = reply.Members };
+        wire.Head = reply.Head == reply.Seq ? 0 : reply.Head;
         wire.ReadsFrom = reply.ReadsFrom;
         if (reply.Since != reply.Seq) wire.Since = reply.Since;
         return wire;
@@ -226,7 +249,8 @@ internal static class RoomWire
         return wire;
     }
 
-    private static RoomNews From(Wire.RoomNews wire) => new(wire.Room, [.. wire.Items.Select((item, i) => From(item.Manifest, item.Event).ToItem(wire.First + i))]);
+    private static RoomNews From(Wire.RoomNews wire) =>
+        new(wire.Room, [.. wire.Items.Select((item, i) => From(item.Manifest, item.Event).ToItem(wire.First + i))]);
 
     private static ClientId Client(ulong high, ulong low) => new(new UInt128(high, low));
 

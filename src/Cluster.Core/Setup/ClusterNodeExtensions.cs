@@ -24,7 +24,8 @@ public static class ClusterNodeExtensions
     /// <param name="defaults">Values of the program's own, which the section may change.</param>
     /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
     /// <remarks>Sets <c>akka.*</c> keys only where the program has not: its own values win.</remarks>
-    public static AkkaConfigurationBuilder WithClusterNode(this AkkaConfigurationBuilder akka, IConfigurationSection section, Action<ClusterOptions>? defaults = null)
+    public static AkkaConfigurationBuilder WithClusterNode(
+        this AkkaConfigurationBuilder akka, IConfigurationSection section, Action<ClusterOptions>? defaults = null)
     {
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(section);

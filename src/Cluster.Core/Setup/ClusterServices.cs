@@ -74,7 +74,8 @@ public static class ClusterServices
     }
 
     private static void AddOperations(IServiceCollection services) => services
-        .AddSingleton<IJobs>(provider => new JobClient(provider.Node(), provider.GetRequiredService<JobsFeature>().Intake, provider.Options().Limits.AskTimeout))
+        .AddSingleton<IJobs>(provider =>
+            new JobClient(provider.Node(), provider.GetRequiredService<JobsFeature>().Intake, provider.Options().Limits.AskTimeout))
         .AddSingleton<IGatewayNode>(provider => ActivatorUtilities.CreateInstance<GatewayNode>(provider, provider.Options()))
         .AddSingleton(provider => new AdminSources(
             provider.Node(), provider.GetRequiredService<ControllerRegistry>(), provider.GetRequiredService<DiagnosticsFeature>(), provider.Options()))

@@ -112,5 +112,6 @@ internal sealed class GatewayNode(
 
     private long PlaceOf(long? life) => Lives.FirstOrDefault(l => l.Id == life)?.Place ?? 0;
 
-    private string NameAt(Akka.Actor.Address address) => Lives.LastOrDefault(l => l.Address == address.ToString() && l.State != LifeState.Out)?.Name ?? address.ToString();
+    private string NameAt(Akka.Actor.Address address) =>
+        Lives.LastOrDefault(l => l.Address == address.ToString() && l.State != LifeState.Out)?.Name ?? address.ToString();
 }

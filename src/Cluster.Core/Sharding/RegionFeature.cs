@@ -2,12 +2,18 @@ using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using Akka.Actor;
+using Akka.Cluster;
 
 namespace ActorCluster.Sharding;
 
 /// <summary>A feature with a shard region. The region starts only if the application has enabled it.</summary>
 internal abstract class RegionFeature(NodeState node, string typeName) : NodeFeature
 {
+    private static readonly TimeSpan RestartAfter = TimeSpan.FromMilliseconds(500);
+
+    /// <summary><see cref="Region"/> is another actor now.</summary>
+    public event Action? RegionRestarted;
+
     /// <summary>Null while the feature is not enabled.</summary>
     public RegionPlan? Plan { get; private set; }
 
@@ -38,8 +44,23 @@ internal abstract class RegionFeature(NodeState node, string typeName) : NodeFea
 
     public sealed override async Task StartRegionsAsync(NodeContext context)
     {
-        if (Plan is not null) Region = await StartAsync(context, Plan).ConfigureAwait(false);
+        if (Plan is not { } plan) return;
+        Region = await StartAsync(context, plan).ConfigureAwait(false);
+        context.WhileServing.Start(stop => SuperviseAsync(context, plan, stop), context.Log);
     }
 
     protected abstract Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan);
+
+    /// <summary>Akka.NET stops a node's region when the node hands over the coordinator, even if it stays a member (akka.net issue 8583).</summary>
+    private async Task SuperviseAsync(NodeContext context, RegionPlan plan, CancellationToken stop)
+    {
+        while (true)
+        {
+            await Region!.WatchAsync(stop).ConfigureAwait(false);
+            await Task.Delay(RestartAfter, stop).ConfigureAwait(false);
+            if (Cluster.Get(context.System).SelfMember.Status != MemberStatus.Up) return;
+            Region = await StartAsync(context, plan).WaitAsync(stop).ConfigureAwait(false);
+            RegionRestarted?.Invoke();
+        }
+    }
 }

@@ -16,7 +16,9 @@ internal sealed partial class GatewaySession
         var key = KeyOf(command.Room!)!;
         var (name, rejection) = await _gateway.Dispatcher.DispatchAsync(_caller, new UploadRequest(key, command.Fields.Name, command.Fields.Bytes))
             .ConfigureAwait(false);
-        AnswerRead(rejection is null ? AddressOf(command, files, new FilePass(User, key, name, command.Fields.Bytes)) : ServerFrames.Error(command.Id, rejection));
+        AnswerRead(rejection is null
+            ? AddressOf(command, files, new FilePass(User, key, name, command.Fields.Bytes))
+            : ServerFrames.Error(command.Id, rejection));
     }
 
     private async Task FileAsync(ClientFrame.Command command)
@@ -27,5 +29,6 @@ internal sealed partial class GatewaySession
             : ServerFrames.Error(command.Id, nameof(RoomRefusal.NoSuchFile), Rejections.Explain(RoomRefusal.NoSuchFile, command.Room!), retry: false));
     }
 
-    private byte[] AddressOf(ClientFrame.Command command, FileDesk files, FilePass pass) => ServerFrames.Ok(command.Id, w => w.WriteString("url", _filesAt + files.Issue(pass)));
+    private byte[] AddressOf(ClientFrame.Command command, FileDesk files, FilePass pass) =>
+        ServerFrames.Ok(command.Id, w => w.WriteString("url", _filesAt + files.Issue(pass)));
 }

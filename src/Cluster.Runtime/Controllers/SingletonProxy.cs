@@ -124,7 +124,8 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
         {
             var (oldest, sender) = _buffer.Dequeue();
             Context.System.DeadLetters.Tell(new DeadLetter(oldest, sender, Self), sender);
-            if (!_hasOverflowed) Context.GetLogger().Warning("The singleton runs nowhere and {0} messages wait for it; the oldest are dropped.", options.BufferSize);
+            if (!_hasOverflowed)
+                Context.GetLogger().Warning("The singleton runs nowhere and {0} messages wait for it; the oldest are dropped.", options.BufferSize);
             _hasOverflowed = true;
         }
     }

@@ -21,7 +21,8 @@ public static class ControllerExtensions
     /// </param>
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
-    public static AkkaConfigurationBuilder WithController<T>(this AkkaConfigurationBuilder akka, Action<ControllerOptions>? configure = null, string? name = null)
+    public static AkkaConfigurationBuilder WithController<T>(
+        this AkkaConfigurationBuilder akka, Action<ControllerOptions>? configure = null, string? name = null)
         where T : class, IController
     {
         ArgumentNullException.ThrowIfNull(akka);

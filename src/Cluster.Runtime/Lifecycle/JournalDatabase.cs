@@ -40,7 +40,9 @@ internal static class JournalDatabase
     private static StoreOptions OnPostgres(string connection, string schema)
     {
         var text = PostgresText.Parse(connection);
-        var theirs = schema is "" or "public" ? CommaList.Split(text.SearchPath ?? "").FirstOrDefault(name => !name.Contains('$', StringComparison.Ordinal)) : schema;
+        var theirs = schema is "" or "public"
+            ? CommaList.Split(text.SearchPath ?? "").FirstOrDefault(name => !name.Contains('$', StringComparison.Ordinal))
+            : schema;
         var suffix = string.Concat((theirs ?? "").ToLowerInvariant().Where(letter => letter == '_' || char.IsAsciiLetterOrDigit(letter)).Take(50));
         text.SearchPath = suffix is "" or "public" ? "actorcluster" : $"actorcluster_{suffix}";
         return new StoreOptions { Postgres = text.ConnectionString };

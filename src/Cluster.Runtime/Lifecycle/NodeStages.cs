@@ -29,14 +29,16 @@ internal sealed class NodeStages
     private IHostApplicationLifetime? _host;
 
     public NodeStages(
-        NodeState node, MembershipFeature membership, IReadOnlyList<NodeFeature> features, IReadOnlyList<string> doubts, IReadOnlyList<Migration> ownMigrations)
+        NodeState node, MembershipFeature membership, IReadOnlyList<NodeFeature> features,
+        IReadOnlyList<string> doubts, IReadOnlyList<Migration> ownMigrations)
     {
         _node = node;
         _membership = membership;
         _features = features;
         _doubts = doubts;
         _ownMigrations = ownMigrations;
-        _stoppedServing = new(() => Task.WhenAll([.. features.Reverse().Select(f => f.StopServingAsync()), _context?.WhileServing.StopAsync() ?? Task.CompletedTask]));
+        _stoppedServing = new(() =>
+            Task.WhenAll([.. features.Reverse().Select(f => f.StopServingAsync()), _context?.WhileServing.StopAsync() ?? Task.CompletedTask]));
         _stopped = new(StopFeaturesAsync);
     }
 

@@ -63,7 +63,8 @@ public static class SingletonActorExtensions
     }
 
     /// <summary>The same for an actor that needs neither its term nor the application's services.</summary>
-    /// <inheritdoc cref="WithSingletonActor{TKey}(AkkaConfigurationBuilder, string, Func{ControllerTerm, IDependencyResolver, Props}, SingletonActorOptions)" path="/exception" />
+    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
+    /// <exception cref="ClusterStartException">The name or the options are invalid, or there is no database to use.</exception>
     public static AkkaConfigurationBuilder WithSingletonActor<TKey>(
         this AkkaConfigurationBuilder akka, string name, Props props, SingletonActorOptions? options = null)
     {

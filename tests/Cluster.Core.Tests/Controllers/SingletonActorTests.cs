@@ -103,6 +103,19 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
         Assert.Equal(3, await TokenAsync((await net.StartInOrderAsync("ann"))[0]));
     }
 
+    [Fact]
+    public async Task Without_a_buffer_messages_arrive_once_it_runs()
+    {
+        await using var net = Net(new() { BufferSize = 0 });
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+
+        await TestCluster.UntilAsync("a message arrives", () =>
+        {
+            ann.Region<Tally>().Tell(7);
+            return _log.Contains("got 7");
+        });
+    }
+
     private static Task<long> TokenAsync(TestNode through) => through.Region<Tally>().Ask<long>("token", TestCluster.Patience);
 
     private TestNet Net(SingletonActorOptions options) => new(output)

@@ -53,7 +53,8 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
 
         Assert.Equal("stored lobby", await ann.GetRequiredService<ActorRegistry>().Get<HotelRoom>().Ask<string>("lobby", TestCluster.Patience));
         var database = new TestStore(StoreLocation.OfFile(cluster.File));
-        Assert.Equal("hotel", database.Execute("SELECT group_concat(DISTINCT persistence_id) FROM journal WHERE persistence_id NOT LIKE '/system/sharding/room%'"));
+        Assert.Equal("hotel", database.Execute(
+            "SELECT group_concat(DISTINCT persistence_id) FROM journal WHERE persistence_id NOT LIKE '/system/sharding/room%'"));
         Assert.Equal(0L, database.Execute("SELECT count(*) FROM ac_journal WHERE persistence_id = 'hotel'"));
         await using var plain = new StockCluster(output);
         var stock = (await plain.StartAsync(null)).GetRequiredService<ActorSystem>();
@@ -189,6 +190,22 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         await TestCluster.UntilAsync("it is a member", () => node.GetRequiredService<JobsFeature>().Intake.IsCompleted);
         Assert.Equal(JobState.Done, (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State);
         Assert.False(node.GetRequiredService<IGatewayNode>().Readiness.IsReady);
+    }
+
+    [Fact]
+    public async Task A_region_that_Akka_stops_on_a_running_member_starts_again()
+    {
+        await using var cluster = new StockCluster(output);
+        var ann = await cluster.StartAsync(akka => akka.WithChatRooms());
+        var bob = await cluster.StartAsync(akka => akka.WithChatRooms());
+        await StockCluster.ReadyAsync(ann, bob);
+        var rooms = bob.GetRequiredService<IChatRooms>();
+        await rooms.JoinAsync("lobby", "eve");
+        var region = ClusterSharding.Get(bob.GetRequiredService<ActorSystem>()).ShardRegion("actorcluster-room");
+
+        await region.GracefulStop(TestCluster.Patience, GracefulShutdown.Instance);
+
+        Assert.Equal(2, (await rooms.SayAsync("lobby", "eve", "hello")).Seq);
     }
 
     [Fact]

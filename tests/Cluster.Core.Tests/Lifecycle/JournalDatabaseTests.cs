@@ -54,7 +54,8 @@ public sealed class JournalDatabaseTests
     [Fact]
     public void Settings_are_checked_and_those_of_our_own_cluster_are_warned_of()
     {
-        var akka = Clustered().WithClusterStore(ExistingClusterTests.Section(("Store:Sqlite", "chat.db"), ("Node:Link", "10.0.0.1:1"), ("Limts:Connections", "5")));
+        var akka = Clustered().WithClusterStore(
+            ExistingClusterTests.Section(("Store:Sqlite", "chat.db"), ("Node:Link", "10.0.0.1:1"), ("Limts:Connections", "5")));
 
         Assert.StartsWith("Cluster:Limts is no setting", Assert.Throws<ClusterStartException>(() => akka.WithChatRooms()).Message, StringComparison.Ordinal);
         Assert.StartsWith("Cluster:Node:Link is ignored", Assert.Single(ClusterNode.Of(akka).Doubts), StringComparison.Ordinal);
