@@ -82,7 +82,9 @@ internal static class Restore
         foreach (var life in tables.Contains("ac_life") ? await target.Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}").ConfigureAwait(false) : [])
             if (await LifeSigns.HoldsLockAsync(target.Db, store, life).ConfigureAwait(false)) throw Runs(store);
         if (tables.Any(table => table != StorePreparation.HalfRestored))
-            throw new BackupException($"{StoreLocation.Describe(store)} has tables, and nothing is written over. Name another database, or run: ALTER SCHEMA {store.Schema} RENAME TO {store.Schema}_before");
+            throw new BackupException(
+                $"{StoreLocation.Describe(store)} has tables, which will not be overwritten. Name another database, or run: " +
+                $"ALTER SCHEMA {store.Schema} RENAME TO {store.Schema}_before");
     }
 
     /// <summary>Nobody need wait for those who ran when the backup was made.</summary>

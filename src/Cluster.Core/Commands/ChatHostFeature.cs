@@ -21,6 +21,8 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
     public override void Configure(NodeContext context)
     {
         _transports = [.. context.Services.GetServices<IChatFront>()];
+        if (!node.OwnsCluster && (chat.Plan ?? presence.Plan ?? conferences.Plan) is not null && context.Services.GetService<IChatHost>() is null)
+            context.Log.Doubtful("IChatRooms, IPresence and IConferences cannot be injected on this node. Call services.AddClusterServices().");
         Host.WithoutHosts = room => (room is null ? presence : ConferenceKey.Is(room) ? conferences : (RegionFeature)chat).WithoutHosts;
     }
 

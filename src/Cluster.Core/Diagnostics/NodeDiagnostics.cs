@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using ActorCluster.Common;
 using ActorCluster.Diagnosis;
 using ActorCluster.Membership;
@@ -25,6 +26,7 @@ internal sealed class NodeDiagnostics(
     private const int NewestEvents = 100_000;
 
     private readonly RegionChecks _regions = new(system);
+    private long _disturbedAt;
     private Dictionary<string, int> _orphans = [];
     private HashSet<RegionChecks.Twin> _twins = [];
     private List<Finding> _ofStore = [];
@@ -94,7 +96,12 @@ internal sealed class NodeDiagnostics(
         var orphans = await _regions.WithoutCoordinatorAsync(IsChecked).ConfigureAwait(false);
         var twins = isOldest && members.Count > 1 && !OnlyReports ? await _regions.TwinsAsync(members).ConfigureAwait(false) : [];
         var forgetting = await _regions.ForgettingAsync().ConfigureAwait(false);
-        if (!IsCalm(members)) (orphans, twins) = ([], []);
+        var isCalm = IsCalm(members);
+        if (!isCalm) _disturbedAt = Stopwatch.GetTimestamp();
+
+        // After a downing, the application's resolver has coordinators wait for its removal margin.
+        var isInMargin = OnlyReports && _disturbedAt != 0 && Stopwatch.GetElapsedTime(_disturbedAt) < Cluster.Get(system).DowningProvider.DownRemovalMargin;
+        if (!isCalm || isInMargin) (orphans, twins) = ([], []);
         _orphans = orphans.ToDictionary(type => type, type => _orphans.GetValueOrDefault(type) + 1);
         var lasting = twins.Intersect(_twins).GroupBy(t => t with { Entity = "" }).Take(Finding.ToldMax).ToList();
         _twins = twins;
@@ -118,7 +125,7 @@ internal sealed class NodeDiagnostics(
         && (OnlyReports || (state.Members.Count == members.Count && state.Members.All(m => members.Exists(l => l.Is(m.UniqueAddress)))));
 
     private Finding Orphan(string type) => new(Finding.NoCoordinator, ownTypes.Contains(type), $"The region {type} on {life.Self.Name} finds no coordinator, so no shard of it opens. "
-        + (OnlyReports ? "The oldest member must host it: give the feature a role that only the updated nodes have."
+        + (OnlyReports ? "The oldest member of its role must host it. If that one runs an older build, use a role that only updated nodes have."
         : ownTypes.Contains(type) ? "The node restarts if that lasts." : "Start the region on every node of its role; if it is there, restart the oldest of them."));
 
     /// <remarks>Names no entity: the status is open to everybody, and the names of rooms are not.</remarks>

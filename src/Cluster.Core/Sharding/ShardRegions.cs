@@ -43,6 +43,10 @@ internal static class ShardRegions
         .WithFallback(DistributedData.DefaultConfig())
         .WithFallback(ClusterSingleton.DefaultConfig());
 
+    /// <summary>Akka.NET logs a warning for each retry, and the application's resolver may take a minute.</summary>
+    private static readonly Config s_besideOthers =
+        ConfigurationFactory.ParseString("retry-interval = 500 ms").WithFallback(Config.GetConfig("akka.cluster.sharding"));
+
     /// <summary>Starts a region, or its proxy where this node has not the role.</summary>
     public static async Task<IActorRef> StartAsync(
         ActorSystem system, RegionPlan plan, Func<string, Props> props, IMessageExtractor extractor, TimeSpan passivateAfter, object stop,
@@ -88,6 +92,6 @@ internal static class ShardRegions
     }
 
     private static ClusterShardingSettings SettingsOf(ActorSystem system, bool isBesideOthers) => isBesideOthers
-        ? ClusterShardingSettings.Create(Config.GetConfig("akka.cluster.sharding"), Config.GetConfig("akka.cluster.singleton"))
+        ? ClusterShardingSettings.Create(s_besideOthers, Config.GetConfig("akka.cluster.singleton"))
         : ClusterShardingSettings.Create(system);
 }

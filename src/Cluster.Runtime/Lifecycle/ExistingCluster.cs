@@ -26,7 +26,8 @@ internal static class ExistingCluster
         if (!HasCluster(akka, config))
         {
             throw new InvalidOperationException(
-                "This actor system has no cluster. Inside AddAkka, call .WithClusterNode(...) first, or your own .WithRemoting(...).WithClustering(...).");
+                "This actor system has no cluster yet. Inside AddAkka, first call your own .WithRemoting(...).WithClustering(...), " +
+                "or .WithClusterNode(...) to let ActorCluster run the cluster.");
         }
 
         section ??= new ConfigurationBuilder().Build().GetSection("Cluster");

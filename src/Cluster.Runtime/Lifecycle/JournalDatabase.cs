@@ -10,7 +10,8 @@ namespace ActorCluster.Lifecycle;
 internal static class JournalDatabase
 {
     private const string Fix =
-        "Call WithSqlPersistence with SQLite or PostgreSQL before, or name a database with WithClusterStore(configuration.GetSection(\"Cluster\")).";
+        "Call WithSqlPersistence with SQLite or PostgreSQL before ActorCluster's With methods, or name a database with " +
+        "WithClusterStore(configuration.GetSection(\"Cluster\")).";
 
     /// <exception cref="ClusterStartException">It is none that the node can use.</exception>
     public static StoreOptions Of(Config config)

@@ -303,7 +303,8 @@ internal sealed class NodeLife : IAsyncDisposable
         if (outcome.IsIn)
         {
             _joined.TrySetResult();
-            _log.IsIn(Self.Name, string.Join(", ", roster.In.Where(l => l.Id != Self.Id).Select(l => l.Name)) is { Length: > 0 } others ? others : "nobody else");
+            var others = roster.In.Where(other => other.Id != Self.Id).Select(other => other.Name);
+            _log.IsIn(Self.Name, string.Join(", ", others.DefaultIfEmpty(FollowsAkka ? "no other member that runs ActorCluster" : "nobody else")));
             return TimeSpan.Zero; // The row has changed.
         }
         if (outcome.News is { } news) _log.Waits(news);

@@ -209,6 +209,16 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_forgotten_AddClusterServices_is_warned_of()
+    {
+        await using var cluster = new StockCluster(output);
+
+        await cluster.StartAsync(akka => akka.WithChatRooms(), hasServices: false);
+
+        Assert.Contains(cluster.Log, line => line.Contains("Call services.AddClusterServices()", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task With_our_downing_provider_a_node_has_one_row()
     {
         await using var cluster = new StockCluster(output);

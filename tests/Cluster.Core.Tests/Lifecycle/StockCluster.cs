@@ -26,13 +26,15 @@ internal sealed class StockCluster(ITestOutputHelper output) : IAsyncDisposable
     /// <param name="with">What the node adds; null for a member without ActorCluster.</param>
     /// <param name="role">Its role.</param>
     /// <param name="isOwnSeed">It forms a cluster of its own.</param>
-    public async Task<IServiceProvider> StartAsync(Action<AkkaConfigurationBuilder>? with, string role = "shop", bool isOwnSeed = false)
+    /// <param name="hasServices">It calls <c>AddClusterServices</c>.</param>
+    public async Task<IServiceProvider> StartAsync(
+        Action<AkkaConfigurationBuilder>? with, string role = "shop", bool isOwnSeed = false, bool hasServices = true)
     {
         var port = TestCluster.FreePort();
         if (_seed == 0) _seed = port;
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddProvider(new NodeNotes($"{port}", Log.Enqueue));
-        if (with is not null) builder.Services.AddClusterServices();
+        if (with is not null && hasServices) builder.Services.AddClusterServices();
         builder.Services.AddAkka("shop", akka =>
         {
             akka.ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory().LogLevel = Akka.Event.LogLevel.WarningLevel)

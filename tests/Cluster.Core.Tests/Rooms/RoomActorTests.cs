@@ -204,11 +204,11 @@ public sealed class RoomActorTests : TestKit
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
         await StopAsync(room);
-        _store.Execute("INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, identifier, manifest, message) SELECT persistence_id, 2, 0, created, identifier, 'room.pinned.v1', message FROM ac_journal");
+        _store.Execute("INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, identifier, manifest, message) SELECT persistence_id, 2, 0, created, identifier, 'room.future.v1', message FROM ac_journal");
 
         var answer = await AskAsync(Start(), 2, new SayCommand("ann", "hi"));
         Assert.Equal(HostFailure.Faulted, answer.Failure?.Kind);
-        Assert.Contains("room.pinned.v1", answer.Failure!.Text, StringComparison.Ordinal);
+        Assert.Contains("room.future.v1", answer.Failure!.Text, StringComparison.Ordinal);
         Assert.Equal(2L, _store.Execute("SELECT count(*) FROM ac_journal"));
     }
 
