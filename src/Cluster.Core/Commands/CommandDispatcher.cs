@@ -19,15 +19,23 @@ internal sealed class CommandDispatcher(IChatHost host)
 
     /// <summary>Unless the policy is asynchronous, a command takes its place in the room's order before this returns.</summary>
     /// <exception cref="HostException">The cluster did not answer; the kind says whether the request may have taken effect.</exception>
-    public async ValueTask<Result<T>> DispatchAsync<T>(Caller caller, Request<T> request)
+    public ValueTask<Result<T>> DispatchAsync<T>(Caller caller, Request<T> request)
     {
-        if (request.Validate(caller) is { } invalid) return invalid;
-        if (caller.Principal is { } principal && request.Room is { } room)
-        {
-            if (request.Intent is { } intent && Policy is not null && await Policy(principal, intent, room).ConfigureAwait(false) is { } why)
-                return new Rejection(nameof(RoomRefusal.NotAllowed), why);
-            if (request.IsRateLimited && Limits?.Count(caller.User, room) is { } busy) return busy;
-        }
-        return await request.HandleAsync(new RequestContext(caller, host, Media)).ConfigureAwait(false);
+        if (request.Validate(caller) is { } invalid) return new(invalid);
+
+        // Not an async method: each call that waits for a commit would keep one more state machine alive.
+        return Policy is not null && !caller.IsTrusted && request is { Intent: { } intent, Room: { } room }
+            ? AskPolicyAsync(Policy(caller.Principal!, intent, room), caller, request)
+            : Handle(caller, request);
     }
+
+    private async ValueTask<Result<T>> AskPolicyAsync<T>(ValueTask<string?> verdict, Caller caller, Request<T> request) =>
+        await verdict.ConfigureAwait(false) is { } why
+            ? new Rejection(nameof(RoomRefusal.NotAllowed), why)
+            : await Handle(caller, request).ConfigureAwait(false);
+
+    private ValueTask<Result<T>> Handle<T>(Caller caller, Request<T> request) =>
+        !caller.IsTrusted && request is { IsRateLimited: true, Room: { } room } && Limits?.Count(caller.User, room) is { } busy
+            ? new(busy)
+            : new(request.HandleAsync(new RequestContext(caller, host, Media)));
 }

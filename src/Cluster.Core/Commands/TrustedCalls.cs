@@ -56,14 +56,21 @@ internal sealed class TrustedCalls(IChatHost host)
     private async Task<RoomReply> ExecuteAsync(Caller caller, RoomRequest request, bool reusesId, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();
-        var reply = await AwaitAsync(caller, request, isQuestion: false, cancel).ConfigureAwait(false);
-        if (reusesId) _idle.Add(request.Id); // Not after a failure: that command may still be on its way.
-        return reply.ReadsFrom == 0 ? reply : reply with { ReadsFrom = 0 };
+        try
+        {
+            var reply = ValueOf(await _dispatcher.DispatchAsync(caller, request).AsTask().WaitAsync(cancel).ConfigureAwait(false));
+            if (reusesId) _idle.Add(request.Id); // Not after a failure: that command may still be on its way.
+            return reply.ReadsFrom == 0 ? reply : reply with { ReadsFrom = 0 };
+        }
+        catch (HostException failure)
+        {
+            throw RoomCalls.ForPrograms(failure, isQuestion: false);
+        }
     }
 
-    private async Task<T> AwaitAsync<T>(Caller caller, Request<T> request, bool isQuestion, CancellationToken cancel)
-    {
-        var (value, rejection) = await RoomCalls.Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion, cancel).ConfigureAwait(false);
-        return rejection is null ? value : throw new ChatRoomException(rejection.Message, mayHaveTakenEffect: false, isTransient: true);
-    }
+    private async Task<T> AwaitAsync<T>(Caller caller, Request<T> request, bool isQuestion, CancellationToken cancel) =>
+        ValueOf(await RoomCalls.Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion, cancel).ConfigureAwait(false));
+
+    private static T ValueOf<T>(Result<T> result) =>
+        result.Rejection is { } rejection ? throw new ChatRoomException(rejection.Message, mayHaveTakenEffect: false, isTransient: true) : result.Value;
 }

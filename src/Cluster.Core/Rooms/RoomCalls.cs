@@ -50,6 +50,13 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         if (_relays.IsValueCreated) _relays.Value.Dispose();
     }
 
+    /// <summary>A failure as the public API reports it.</summary>
+    internal static ChatRoomException ForPrograms(HostException failure, bool isQuestion)
+    {
+        var isUndone = isQuestion || failure.Kind is HostFailure.Busy or HostFailure.OutOfOrder or HostFailure.NotHosted;
+        return new ChatRoomException(failure.Message, !isUndone, failure.IsRetryable, failure);
+    }
+
     /// <summary>Waits for an answer and tells a failure as programs know it.</summary>
     internal static async Task<T> Told<T>(Task<T> answer, bool isQuestion, CancellationToken cancel)
     {
@@ -59,8 +66,7 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         }
         catch (HostException e)
         {
-            var isUndone = isQuestion || e.Kind is HostFailure.Busy or HostFailure.OutOfOrder or HostFailure.NotHosted;
-            throw new ChatRoomException(e.Message, !isUndone, e.IsRetryable, e);
+            throw ForPrograms(e, isQuestion);
         }
     }
 
