@@ -125,7 +125,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     {
         if (_kind == RoomKind.Direct) return default;
         if (_members.ContainsKey(user)) return new LeftEvent(user);
-        return _invited.Contains(user) ? new ManagedEvent(user, RoomAct.Remove, user, "") : default; // He declines.
+        return _invited.Contains(user) ? new ManagedEvent(user, RoomAct.Remove, user, "") : default; // The user declines.
     }
 
     private RoomDecision Manage(ManageCommand manage, RoomRole own)

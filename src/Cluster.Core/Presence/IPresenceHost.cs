@@ -15,7 +15,7 @@ internal interface IPresenceHost
     /// <exception cref="HostException">As above; nothing takes effect.</exception>
     Task<IReadOnlyList<PersonPresence>> PresenceOfAsync(IReadOnlyCollection<string> users);
 
-    /// <summary>Somebody says something of himself; durable when the task completes.</summary>
+    /// <summary>Sets the status of a user; durable when the task completes.</summary>
     /// <returns>True.</returns>
     /// <exception cref="HostException">As above.</exception>
     Task<bool> SetPresenceAsync(string user, Availability show, string text);

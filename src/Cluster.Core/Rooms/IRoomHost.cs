@@ -39,23 +39,23 @@ internal interface IRoomHost
     /// <summary>The listener wants to be told no more.</summary>
     void Unfollow(string room, IRoomListener listener);
 
-    /// <summary>Committed items behind a sequence, in order, without a gap; null: the store is away.</summary>
-    /// <exception cref="InvalidDataException">An item was written by a newer release; the message says so, and the mend.</exception>
+    /// <summary>Committed items after a sequence, in order, without a gap; null: the database is unavailable.</summary>
+    /// <exception cref="InvalidDataException">An item was written by a newer release; the message says so, and the fix.</exception>
     Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit);
 
-    /// <summary>A person's rooms and conferences, and those that he is invited to; null: the store is away.</summary>
+    /// <summary>A person's rooms and conferences, and those that they are invited to; null: the database is unavailable.</summary>
     Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user);
 
-    /// <summary>Messages with a text in all rooms of a person, the newest first; null: the store is away.</summary>
+    /// <summary>Messages with a text in all rooms of a person, the newest first; null: the database is unavailable.</summary>
     Task<IReadOnlyList<(string Room, RoomItem Item)>?> SearchAsync(string user, string text, int limit);
 
-    /// <summary>Messages with a text in one room, the newest first, and before which sequence to go on (0: that was all); null: the store is away.</summary>
+    /// <summary>Messages with a text in one room, the newest first, and before which sequence to go on (0: that was all); null: the database is unavailable.</summary>
     Task<(IReadOnlyList<RoomItem> Found, long Before)?> SearchAsync(string room, string text, long before, long from, int limit);
 
-    /// <summary>Members of a room behind a name, by name; null: the store is away.</summary>
+    /// <summary>Members of a room behind a name, by name; null: the database is unavailable.</summary>
     Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit);
 
-    /// <summary>Notes that a member has read a room up to an event; false: the store is away.</summary>
+    /// <summary>Notes that a member has read a room up to an event; false: the database is unavailable.</summary>
     Task<bool> ReadUpToAsync(string room, string user, long seq);
 
     /// <summary>Tells those who follow the room that a member writes something. It may get lost.</summary>
