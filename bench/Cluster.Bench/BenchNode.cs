@@ -50,7 +50,7 @@ internal sealed class BenchNode : IAsyncDisposable
             [postgres is null ? "Cluster:Store:Sqlite" : "Cluster:Store:Postgres"] = postgres ?? Path.Combine(folder, "cluster.db"),
         }).AddCommandLine(settings);
         builder.Services.AddClusterServices();
-        builder.Services.AddAkka("bench", akka => WithJobs(akka.WithClusterNode(builder.Configuration.GetSection("Cluster")))
+        builder.Services.AddAkka("bench", akka => WithWork(akka.WithClusterNode(builder.Configuration.GetSection("Cluster")))
             .WithChatRooms()
             .WithPresence()
             .ConfigureLoggers(loggers =>
@@ -63,7 +63,10 @@ internal sealed class BenchNode : IAsyncDisposable
         await host.StartAsync().ConfigureAwait(false);
         return new BenchNode(host);
 
-        AkkaConfigurationBuilder WithJobs(AkkaConfigurationBuilder akka) => settings.Contains(Rows.BenchJob.Wanted) ? akka.WithJob<Rows.BenchJob>(Rows.BenchJob.Kind) : akka;
+        AkkaConfigurationBuilder WithWork(AkkaConfigurationBuilder akka) =>
+            settings.Contains(Rows.BenchJob.Wanted) ? akka.WithJob<Rows.BenchJob>(Rows.BenchJob.Kind)
+            : settings.Contains(Rows.Feeds.Wanted) ? akka.WithFeedHandler<Rows.Feeds.Handler>("bench")
+            : akka;
     }
 
     /// <summary>Returns when all its shards are on other nodes.</summary>

@@ -8,6 +8,7 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["persist-sqlite"] = Persist.SqliteAsync,
     ["persist-postgres"] = Persist.PostgresAsync,
     ["persist-shared"] = Persist.SharedAsync,
+    ["feed"] = Feeds.RunAsync,
     ["chat"] = Chats.SqliteAsync,
     ["chat-postgres"] = Chats.PostgresAsync,
     ["ask-remote"] = Asks.RunAsync,

@@ -69,6 +69,7 @@ static WebApplication Build(string[] args)
     app.UseWebSockets();
     app.UseSignIn();
     app.MapClusterGateway("/ws");
+    app.MapClusterApi();
     app.MapClusterHealth();
     app.MapClusterStatus();
     app.MapOperators();

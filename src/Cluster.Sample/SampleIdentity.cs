@@ -6,6 +6,8 @@ namespace ActorCluster.Sample;
 /// <summary>Who the user is without sign-in: the query says so, and only a request from this machine to <c>localhost</c> or a loopback address is believed. <c>?user=operator</c> is an admin.</summary>
 internal static class SampleIdentity
 {
+    public const string Way = "query";
+
     private const string Operator = "operator";
 
     public static Task FromQueryOnLoopback(HttpContext context, RequestDelegate next)
@@ -18,7 +20,7 @@ internal static class SampleIdentity
             context.Response.ContentType = "text/plain; charset=utf-8";
             return context.Response.WriteAsync($"?user= is believed from this machine only, and this request came through a proxy (header {header}). Connect without the proxy, or sign in.\n");
         }
-        context.User = Person.Of(user, isAdmin: user == Operator, "query");
+        context.User = Person.Of(user, isAdmin: user == Operator, Way);
         return next(context);
     }
 

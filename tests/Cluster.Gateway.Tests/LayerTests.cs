@@ -12,8 +12,8 @@ public sealed partial class LayerTests
     [
         .. Of("Runtime", "Common Storage Events Membership Links Leases Standalone Controllers Lifecycle"),
         .. Of("Core", "Persistence Sharding Rooms Presence Chat Media Placement Conferences Commands Jobs Hooks Notifications Backups Import"),
-        .. Of("Core", "Legacy Diagnostics Admin Setup"),
-        .. Of("Gateway", "Protocol Subscriptions Sessions Files WebSockets Http Admin Endpoints"),
+        .. Of("Core", "Feed Legacy Diagnostics Admin Setup"),
+        .. Of("Gateway", "Protocol Subscriptions Sessions Files WebSockets Http Api Admin Endpoints"),
     ];
 
     private static readonly Lazy<Architecture> s_product = new(() =>

@@ -12,13 +12,14 @@ internal sealed class RawClient : IAsyncDisposable
 
     public WebSocketState State => _socket.State;
 
-    public JsonObject? Welcome { get; private set; }
+    public JsonObject? Welcome { get; set; }
 
     public string Token => (string)Welcome!["token"]!;
 
-    public static async Task<RawClient> OpenAsync(Uri host, string? user, string? origin = null, string proxied = "")
+    public static async Task<RawClient> OpenAsync(Uri host, string? user, string? origin = null, string proxied = "", string[]? protocols = null)
     {
         var client = new RawClient();
+        foreach (var protocol in protocols ?? []) client._socket.Options.AddSubProtocol(protocol);
         if (origin is not null) client._socket.Options.SetRequestHeader("Origin", origin);
         if (proxied.Length > 0) client._socket.Options.SetRequestHeader("Host", proxied);
         var query = user is null ? "" : $"?user={Uri.EscapeDataString(user)}";

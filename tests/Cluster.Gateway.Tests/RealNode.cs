@@ -62,7 +62,7 @@ internal sealed class RealNode : IAsyncDisposable
         SqliteConnection.ClearPool(own);
     }
 
-    private static int FreePort()
+    public static int FreePort()
     {
         using var probe = new TcpListener(IPAddress.Loopback, 0);
         probe.Start();

@@ -17,6 +17,7 @@ public sealed class NemesisTests(ITestOutputHelper output)
         var report = await RunAsync("45s", "--seed", "11");
         Assert.True(report.GetProperty("faults").GetInt32() >= 4, "Too few faults to tell anything.");
         Assert.True(report.GetProperty("acknowledged").GetInt64() > 500, "Too little was said to tell anything.");
+        Assert.True(report.GetProperty("feedEvents").GetInt64() > 500, "The feed was not checked.");
     }
 
     [Fact]

@@ -85,7 +85,7 @@ internal static class Persist
     }
 
     /// <summary>Rooms that wake all at once on a node that has just started may take longer than one call waits.</summary>
-    private static async Task JoinAsync(IChatRooms rooms, string room)
+    public static async Task JoinAsync(IChatRooms rooms, string room)
     {
         while (true)
         {

@@ -11,10 +11,14 @@ namespace ActorCluster.Admin;
 /// <param name="configured">The values of <c>Cluster:Secret</c>. Without any, the nodes share a random one through the database.</param>
 internal sealed class AdminFeature(NodeState node, ImmutableArray<string> configured) : NodeFeature, IPreparationStep
 {
+    /// <summary>For the keys of ASP.NET Core Data Protection, if the application wants that.</summary>
+    public const string KeyTable = "ac_key";
+
     public static readonly IReadOnlyList<Migration> Tables =
     [
         new("audit", 1, store => [AuditTable.Statement(store)]),
         new("secret", 1, store => [$"CREATE TABLE IF NOT EXISTS {store.Table(SecretTable)}(one INTEGER PRIMARY KEY CHECK (one = 1), secret TEXT NOT NULL)"]),
+        new("keys", 1, store => [$"CREATE TABLE IF NOT EXISTS {store.Table(KeyTable)}(number BIGINT PRIMARY KEY, data TEXT NOT NULL)"]),
     ];
 
     private const string SecretTable = "ac_secret";

@@ -58,12 +58,15 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         LeaveCommand leave => Leave(leave.User),
         ManageCommand manage when manage.IsAdmin && _createdBy is not null => Manage(manage, RoomRole.Owner),
         DeleteCommand delete when delete.IsAdmin && _createdBy is not null => Change(delete, new RoomMember(delete.User, 0, RoomRole.Owner)),
+        SayCommand { IsSystem: true } say when _createdBy is not null => _isClosed ? RoomRefusal.Closed : say.ToEvent(),
+        SetDataCommand set when _createdBy is not null && MaySetData(set) => new DataSetEvent(set.User, set.Type, set.Data),
         _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,
         ManageCommand manage => Manage(manage, _members[manage.User].Role),
         DeleteCommand delete => Change(delete, _members[delete.User]),
+        SetDataCommand => RoomRefusal.NotAllowed,
         _ when _isClosed => RoomRefusal.Closed,
         SayCommand say when say.Found.Count < say.Files.Count => RoomRefusal.NoSuchFile,
-        SayCommand say => new SaidEvent(say.User, say.Text) { Reply = say.Reply, Files = say.Found },
+        SayCommand say => say.ToEvent(),
         ChangeCommand change => Change(change, _members[change.User]),
         _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
     };
@@ -104,13 +107,18 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         _invited.UnionWith(snapshot.Charter.Invited);
     }
 
-    private RoomDecision Make(RoomCommand command) => (_kind, command) switch
+    private RoomDecision Make(RoomCommand command)
     {
-        (RoomKind.Direct, _) => RoomKey.PeopleOf(key).Contains(command.User) ? new CreatedEvent(command.User) : RoomRefusal.NotInvited,
-        (RoomKind.Private, JoinCommand) => RoomRefusal.NotInvited,
-        (_, CreateCommand create) => new CreatedEvent(create.User) { IsOwned = true, Title = create.Title, Topic = create.Topic },
-        _ => new CreatedEvent(command.User) { IsOwned = true },
-    };
+        var isDirect = _kind == RoomKind.Direct;
+        if (isDirect ? !RoomKey.PeopleOf(key).Contains(command.User) : _kind == RoomKind.Private && command is JoinCommand) return RoomRefusal.NotInvited;
+        var created = new CreatedEvent(command.User) { IsOwned = !isDirect };
+        if (command is not CreateCommand create) return created;
+        created = created with { Type = create.Type, Data = create.Data };
+        return isDirect ? created : created with { Title = create.Title, Topic = create.Topic };
+    }
+
+    private bool MaySetData(SetDataCommand set) =>
+        set.IsAdmin || (_members.TryGetValue(set.User, out var own) && (own.Role >= RoomRole.Moderator || _kind == RoomKind.Direct));
 
     private RoomDecision Join(JoinCommand join)
     {
@@ -172,8 +180,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         switch (change)
         {
             case EditCommand edit when isOwn:
-                changed = new EditedEvent(own.User, edit.Of, edit.Text);
-                return edit.Text == message.Text ? default : changed;
+                var data = edit.Data.Length > 0 ? edit.Data : message.Data;
+                changed = new EditedEvent(own.User, edit.Of, edit.Text) { Data = data };
+                return edit.Text == message.Text && data == message.Data ? default : changed;
             case DeleteCommand delete when isOwn || own.Role >= RoomRole.Moderator:
                 return new DeletedEvent(own.User, delete.Of);
             case ReactCommand react:

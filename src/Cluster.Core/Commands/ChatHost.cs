@@ -9,6 +9,7 @@ using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -142,20 +143,16 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit) => ReadAsync(() => _journal.Lists.MembersAsync(room, behind, limit));
 
-    public async Task<bool> ReadUpToAsync(string room, string user, long seq)
-    {
-        if (_life is not { } life) return false;
-        try
-        {
-            await JournalStore.Of(life.System).WriteAsync(new StatementWork(_journal.Rows.Read(room, user, seq), CancellationToken.None)).ConfigureAwait(false);
-            return true;
-        }
-        catch (Exception e) when (IsOfTheStore(e))
-        {
-            ThrowIfPermanent(e);
-            return false;
-        }
-    }
+    public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) => ReadAsync(() => _journal.Catalog.FindAsync(room));
+
+    public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) => ReadAsync(() => _journal.Catalog.ListAsync(after, limit));
+
+    public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
+        ReadAsync(() => _journal.Names.OfAsync(users));
+
+    public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(_journal.Names.Set(user, name));
+
+    public Task<bool> ReadUpToAsync(string room, string user, long seq) => WriteAsync(_journal.Rows.Read(room, user, seq));
 
     public string? MemberWithout(string capability) => _node.MemberWithout(capability);
 
@@ -269,6 +266,21 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     internal void Typing(RoomTyping typing)
     {
         foreach (var listener in _listeners.Of(typing.Room)) listener.Typing(typing.User);
+    }
+
+    private async Task<bool> WriteAsync(StoreStatement statement)
+    {
+        if (_life is not { } life) return false;
+        try
+        {
+            await JournalStore.Of(life.System).WriteAsync(new StatementWork(statement, CancellationToken.None)).ConfigureAwait(false);
+            return true;
+        }
+        catch (Exception e) when (IsOfTheStore(e))
+        {
+            ThrowIfPermanent(e);
+            return false;
+        }
     }
 
     private static async Task<IReadOnlyList<T>?> ReadAsync<T>(Func<Task<List<T>>> read)

@@ -5,11 +5,13 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Commands;
 
 /// <summary><see cref="IChatRooms"/> over this node's host.</summary>
-internal sealed class ChatRoomClient(IChatHost host) : IChatRooms, IDisposable
+internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, MessageFilters? filters = null) : IChatRooms, IDisposable
 {
     private readonly RoomCalls _reads = new(host);
 
-    public TrustedCalls Calls { get; } = new(host);
+    public TrustedCalls Calls { get; } = new(host, filters);
+
+    public FileCalls Files => new(files ?? throw new NotSupportedException("This node keeps no files."));
 
     public Task<RoomReply> CreateAsync(string room, string user, string title = "", string topic = "", CancellationToken cancel = default) =>
         CommandAsync(room, new CreateCommand(ChatNames.User(user)) { Title = title, Topic = topic }, cancel);

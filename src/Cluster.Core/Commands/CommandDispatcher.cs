@@ -8,7 +8,7 @@ namespace ActorCluster.Commands;
 /// <summary>The application's rule in front of what rooms decide. Returns why a user may not do something, or null.</summary>
 internal delegate ValueTask<string?> CommandPolicy(ClaimsPrincipal user, CommandIntent intent, string room);
 
-/// <summary>Takes each request through validation, policy and rate limits to its handler. It knows no transport. Thread-safe.</summary>
+/// <summary>Takes each request through validation, policy, rate limits and filters to its handler. It knows no transport. Thread-safe.</summary>
 internal sealed class CommandDispatcher(IChatHost host)
 {
     public IMediaCalls? Media { get; init; }
@@ -17,7 +17,13 @@ internal sealed class CommandDispatcher(IChatHost host)
 
     public RateLimits? Limits { get; init; }
 
-    /// <summary>Unless the policy is asynchronous, a command takes its place in the room's order before this returns.</summary>
+    /// <summary>Null if the application has none.</summary>
+    public MessageFilters? Filters { get; init => field = value is { IsUsed: true } ? value : null; }
+
+    /// <summary>Null if the application has none. The transport resolves names with it before it builds a request.</summary>
+    public UserLookup? Users { get; init => field = value is { IsUsed: true } ? value : null; }
+
+    /// <summary>Unless there is an asynchronous policy or a filter, a command takes its place in the room's order before this returns.</summary>
     /// <exception cref="HostException">The cluster did not answer; the kind says whether the request may have taken effect.</exception>
     public ValueTask<Result<T>> DispatchAsync<T>(Caller caller, Request<T> request)
     {
@@ -37,5 +43,9 @@ internal sealed class CommandDispatcher(IChatHost host)
     private ValueTask<Result<T>> Handle<T>(Caller caller, Request<T> request) =>
         !caller.IsTrusted && request is { IsRateLimited: true, Room: { } room } && Limits?.Count(caller.User, room) is { } busy
             ? new(busy)
-            : new(request.HandleAsync(new RequestContext(caller, host, Media)));
+            : new(Run(request, new RequestContext(caller, host, Media, Users)));
+
+    private Task<Result<T>> Run<T>(Request<T> request, RequestContext context) => Filters is not null && request is RoomRequest change
+        ? (Task<Result<T>>)(object)Filters.HandleAsync(change, context)
+        : request.HandleAsync(context);
 }

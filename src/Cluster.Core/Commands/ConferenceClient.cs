@@ -6,9 +6,9 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Commands;
 
 /// <summary><see cref="IConferences"/> over this node's host.</summary>
-internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposable
+internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters = null) : IConferences, IDisposable
 {
-    private readonly TrustedCalls _calls = new(host);
+    private readonly TrustedCalls _calls = new(host, filters);
     private readonly RoomCalls _reads = new(host);
 
     public Task<RoomReply> ScheduleAsync(string conference, string host, ConferencePlan? plan = null, CancellationToken cancel = default) =>
@@ -20,6 +20,12 @@ internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposab
 
     public Task<RoomReply> SayAsync(string conference, string user, string text, Guid? once = null, CancellationToken cancel = default) =>
         CallAsync(conference, new SayCommand(ChatNames.User(user), text), once, cancel);
+
+    public Task<RoomReply> SendAsync(string conference, string user, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
+        CallAsync(conference, message.ToCommand(ChatNames.User(user)), once, cancel);
+
+    public Task<RoomReply> PostSystemMessageAsync(string conference, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
+        CallAsync(conference, message.ToCommand(""), once, cancel);
 
     public Task<RoomReply> DoAsync(
         string conference, string user, ConferenceAct act, string? whom = null, MediaKinds sends = MediaKinds.None, CancellationToken cancel = default) =>
@@ -45,30 +51,6 @@ internal sealed class ConferenceClient(IChatHost host) : IConferences, IDisposab
 
     private async IAsyncEnumerable<ConferenceEntry> FollowAsync(string room, long? after, [EnumeratorCancellation] CancellationToken cancel)
     {
-        await foreach (var item in _reads.FollowAsync(room, after, cancel).ConfigureAwait(false)) yield return Entry(item);
+        await foreach (var item in _reads.FollowAsync(room, after, cancel).ConfigureAwait(false)) yield return ConferenceEntry.From(item);
     }
-
-    private static ConferenceEntry Entry(RoomItem item)
-    {
-        var entry = new ConferenceEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), KindOf(item.Event), item.Event.User);
-        return item.Event switch
-        {
-            SaidEvent said => entry with { Text = said.Text },
-            ConferenceEvent.Did did => entry with { Act = did.Act, Whom = did.Whom, Sends = did.Sends },
-            ConferenceEvent.Placed(var media) => entry with { Node = media.Node, Text = media.Reason },
-            _ => entry,
-        };
-    }
-
-    private static ConferenceEntryKind KindOf(RoomEvent happened) => happened switch
-    {
-        CreatedEvent => ConferenceEntryKind.Created,
-        JoinedEvent => ConferenceEntryKind.Joined,
-        LeftEvent => ConferenceEntryKind.Left,
-        SaidEvent => ConferenceEntryKind.Said,
-        ConferenceEvent.Scheduled => ConferenceEntryKind.Scheduled,
-        ConferenceEvent.Waits => ConferenceEntryKind.Waits,
-        ConferenceEvent.Placed => ConferenceEntryKind.Placed,
-        _ => ConferenceEntryKind.Did,
-    };
 }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using ActorCluster.Chat;
 using ActorCluster.Commands;
 using ActorCluster.Rooms;
@@ -149,6 +150,118 @@ public interface IChatRooms
         return [.. page.Found.Select(found => RoomEntry.From(found.Item))];
     }
 
+    /// <summary>Sends a message that may be a reply, and may have files, a type and data.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="user">A member of the room.</param>
+    /// <param name="message">The message.</param>
+    /// <param name="once">An idempotency key, as in <see cref="SayAsync"/>.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The message's sequence number; rejected if the user is not a member, the text is too long, or a filter says so.</returns>
+    /// <exception cref="ChatRoomException">There was no answer, or a member of the cluster runs a release without data.</exception>
+    /// <exception cref="ArgumentException">A name is invalid, or the data is too large or nested too deeply.</exception>
+    Task<RoomReply> SendAsync(string room, string user, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
+        Calls.CommandAsync(Calls.KeyOf(room), message.ToCommand(ChatNames.User(user)), once, cancel);
+
+    /// <summary>Posts a message of the server. It has no user and no files, and no client can send one.</summary>
+    /// <returns>The message's sequence number; rejected if the room does not exist or is closed.</returns>
+    /// <inheritdoc cref="SendAsync" path="/exception" />
+    Task<RoomReply> PostSystemMessageAsync(string room, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
+        message.Files.Count > 0
+            ? throw new ArgumentException("A system message has no files.", nameof(message))
+            : Calls.CommandAsync(Calls.KeyOf(room), message.ToCommand(""), once, cancel);
+
+    /// <summary>Replaces the text and the data of one of the user's messages. Its type stays.</summary>
+    /// <inheritdoc cref="EditAsync" path="/returns" />
+    /// <inheritdoc cref="SendAsync" path="/exception" />
+    Task<RoomReply> EditWithDataAsync(string room, string user, long seq, string text, JsonElement data, CancellationToken cancel = default) =>
+        Calls.CommandAsync(Calls.KeyOf(room), new EditCommand(ChatNames.User(user), seq, text) { Data = CustomData.TextOf(data) }, once: null, cancel);
+
+    /// <summary>Replaces the room's type and data.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="user">A moderator or owner; in a direct conversation, either user.</param>
+    /// <param name="type">At most 64 characters; empty for none.</param>
+    /// <param name="data">As <see cref="ChatMessage.Data"/>; null for none.</param>
+    /// <param name="isAdmin">Whether the user has an owner's rights, even without being a member.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The sequence number of the change; rejected if the user is not allowed to make it.</returns>
+    /// <inheritdoc cref="SendAsync" path="/exception" />
+    Task<RoomReply> SetDataAsync(string room, string user, string type, JsonElement? data, bool isAdmin = false, CancellationToken cancel = default) =>
+        Calls.CommandAsync(
+            Calls.KeyOf(room), new SetDataCommand(ChatNames.User(user), type, CustomData.TextOf(data)) { IsAdmin = isAdmin }, once: null, cancel);
+
+    /// <summary>Returns a room's title, topic, type and data; null if the room does not exist.</summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<RoomInfo?> InfoAsync(string room, CancellationToken cancel = default) => Calls.SendAsync("", new RoomInfoRequest(Calls.KeyOf(room)), cancel);
+
+    /// <summary>Lists all public rooms, private rooms and direct conversations, in the database's sort order.</summary>
+    /// <param name="after">The last room of the previous page; empty to start at the beginning.</param>
+    /// <param name="limit">1 to 500.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<IReadOnlyList<RoomInfo>> ListAsync(string after = "", int limit = 100, CancellationToken cancel = default) =>
+        Calls.SendAsync("", new AllRoomsRequest(after, limit), cancel);
+
+    /// <summary>Returns a room's newest events before a sequence number, the oldest first.</summary>
+    /// <param name="room">The room. A room that does not exist has no history.</param>
+    /// <param name="before">The first sequence number of the previous page; by default the page ends with the newest event.</param>
+    /// <param name="limit">1 to 1,000.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    async Task<IReadOnlyList<RoomEntry>> HistoryBeforeAsync(string room, long before = long.MaxValue, int limit = 100, CancellationToken cancel = default)
+    {
+        var page = await Calls.SendAsync("", new HistoryRequest(Calls.KeyOf(room), before, IsBackwards: true, limit), cancel).ConfigureAwait(false);
+        return [.. page.Items.Select(RoomEntry.From)];
+    }
+
+    /// <summary>Searches one room for a text, ignoring case, and returns the newest messages first.</summary>
+    /// <param name="room">The room. The search ends when it has enough messages or reaches the beginning of the history.</param>
+    /// <param name="text">1 to 100 characters.</param>
+    /// <param name="before">The last sequence number of the previous page; 0 to start with the newest message.</param>
+    /// <param name="limit">1 to 100.</param>
+    /// <param name="cancel">Stops the search.</param>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    async Task<IReadOnlyList<RoomEntry>> SearchRoomAsync(string room, string text, long before = 0, int limit = 20, CancellationToken cancel = default)
+    {
+        var found = new List<RoomEntry>();
+        do
+        {
+            var page = await Calls.SendAsync("", new SearchRequest(Calls.KeyOf(room), text, limit - found.Count, before), cancel).ConfigureAwait(false);
+            found.AddRange(page.Found.Select(message => RoomEntry.From(message.Item)));
+            before = page.Before;
+        }
+        while (before > 0 && found.Count < limit);
+        return found;
+    }
+
+    /// <summary>Returns a room's members with their roles, in the database's sort order.</summary>
+    /// <inheritdoc cref="MembersAsync" path="/*[not(self::summary)]" />
+    async Task<IReadOnlyList<MemberRole>> RolesAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default)
+    {
+        var members = await Calls.SendAsync("", new MembersRequest(Calls.KeyOf(room), behind, limit), cancel).ConfigureAwait(false);
+        return [.. members.Select(member => new MemberRole(member.User, member.Role))];
+    }
+
+    /// <summary>Shows the room's clients that a member is typing. It may get lost; repeat it every 5 seconds.</summary>
+    /// <exception cref="ArgumentException">A name is invalid.</exception>
+    Task TypingAsync(string room, string user, CancellationToken cancel = default) =>
+        Calls.SendAsync(ChatNames.User(user), new TypingRequest(Calls.KeyOf(room)), cancel);
+
+    /// <summary>Stores a file of up to 25 MB. Within a day the user may attach it to one message, by <see cref="ChatMessage.Files"/>.</summary>
+    /// <exception cref="ChatRoomException">There was no answer, the user is not a member, or the room is closed.</exception>
+    /// <exception cref="ArgumentException">A name is invalid, or the file is empty or too large.</exception>
+    async Task<MessageFile> UploadAsync(string room, string user, string name, ReadOnlyMemory<byte> content, CancellationToken cancel = default)
+    {
+        name = await Calls.SendAsync(ChatNames.User(user), new UploadRequest(Calls.KeyOf(room), name, content.Length), cancel).ConfigureAwait(false);
+        return await RoomCalls.Told(Client.Files.UploadAsync(Calls.KeyOf(room), user, name, content, cancel), isQuestion: true, cancel).ConfigureAwait(false);
+    }
+
+    /// <summary>Returns the content of a file; null if no message of the room has a file with that id.</summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default) =>
+        RoomCalls.Told(Client.Files.DownloadAsync(Calls.KeyOf(room), fileId, cancel), isQuestion: true, cancel);
+
     /// <summary>Members that are added after a release need a default body, so that applications' own implementations still compile.</summary>
-    private TrustedCalls Calls => (this as ChatRoomClient)?.Calls ?? throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+    private ChatRoomClient Client => this as ChatRoomClient ?? throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+
+    private TrustedCalls Calls => Client.Calls;
 }

@@ -29,7 +29,8 @@ internal abstract record Request<TResult>(string? Room) : Request(Room)
 /// <param name="Caller">Who asks.</param>
 /// <param name="Host">Rooms and presence.</param>
 /// <param name="Media">Media servers; null if this node reaches none.</param>
-internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IMediaCalls? Media);
+/// <param name="Users">The application's directory; null if it has none.</param>
+internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IMediaCalls? Media, UserLookup? Users);
 
 /// <summary>A value, or why there is none.</summary>
 internal readonly record struct Result<T>(T Value, Rejection? Rejection = null)

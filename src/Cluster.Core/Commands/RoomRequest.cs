@@ -19,13 +19,14 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
 
     public override CommandIntent? Intent => Command.Intent;
 
-    public override bool IsRateLimited => Intent == CommandIntent.Speak;
+    public override bool IsRateLimited => Command.IsRateLimited;
 
     public override Rejection? Validate(Caller caller) => Command.Validate(RoomKey.KindOf(Room!));
 
     public override async Task<Result<RoomReply>> HandleAsync(RequestContext context)
     {
-        if (RoomCodecs.All.Of(Command).Capability is { } needed && UnlessAllHave(needed, context.Host) is { } unknown) return unknown;
+        var needed = Command.Capability ?? RoomCodecs.All.Of(Command).Capability;
+        if (needed is not null && UnlessAllHave(needed, context.Host) is { } unknown) return unknown;
         if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax) return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
 
         var command = context.Caller.IsAdmin ? Command with { IsAdmin = true } : Command;

@@ -1,5 +1,3 @@
-using System.Buffers.Binary;
-using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using ActorCluster.ChatRooms;
 using ActorCluster.Rooms;
@@ -7,12 +5,10 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Commands;
 
 /// <summary>The in-process transport: dispatches the application's own calls, and turns rejections into exceptions. Thread-safe.</summary>
-internal sealed class TrustedCalls(IChatHost host)
+internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = null)
 {
-    private readonly CommandDispatcher _dispatcher = new(host);
-
-    // A room remembers the last commands of each client, so one that has a single command under way is never forgotten too early.
-    private readonly ConcurrentBag<CommandId> _idle = [];
+    private readonly CommandDispatcher _dispatcher = new(host) { Filters = filters };
+    private readonly CommandIds _ids = new();
 
     /// <summary>The key of the chat room that the application names.</summary>
     /// <exception cref="ArgumentException">No room can have that name.</exception>
@@ -26,7 +22,7 @@ internal sealed class TrustedCalls(IChatHost host)
     /// <exception cref="ChatRoomException">There was no answer.</exception>
     public Task<RoomReply> CommandAsync(string room, RoomCommand command, Guid? once, CancellationToken cancel)
     {
-        var request = new RoomRequest(room, command, once is { } key ? new CommandId(ClientOf(key), 1) : NextId());
+        var request = new RoomRequest(room, command, once is { } key ? CommandIds.Of(key.ToByteArray(bigEndian: true)) : _ids.Next());
         return ExecuteAsync(Validated(new Caller(command.User), request), request, reusesId: once is null, cancel);
     }
 
@@ -47,19 +43,14 @@ internal sealed class TrustedCalls(IChatHost host)
         var invalid => throw new ArgumentException(invalid.Message, invalid.Parameter),
     };
 
-    private static ClientId ClientOf(Guid key) => new(BinaryPrimitives.ReadUInt128BigEndian(key.ToByteArray(bigEndian: true)));
-
-    private CommandId NextId() => _idle.TryTake(out var last)
-        ? last with { Sequence = last.Sequence + 1 }
-        : new CommandId(ClientOf(new Guid(RandomNumberGenerator.GetBytes(16))), 1);
-
     private async Task<RoomReply> ExecuteAsync(Caller caller, RoomRequest request, bool reusesId, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();
         try
         {
-            var reply = ValueOf(await _dispatcher.DispatchAsync(caller, request).AsTask().WaitAsync(cancel).ConfigureAwait(false));
-            if (reusesId) _idle.Add(request.Id); // Not after a failure: that command may still be on its way.
+            var result = await _dispatcher.DispatchAsync(caller, request).AsTask().WaitAsync(cancel).ConfigureAwait(false);
+            var reply = result.Rejection is { } rejection ? ReplyOf(rejection) : result.Value;
+            if (reusesId) _ids.Answered(request.Id);
             return reply.ReadsFrom == 0 ? reply : reply with { ReadsFrom = 0 };
         }
         catch (HostException failure)
@@ -71,6 +62,15 @@ internal sealed class TrustedCalls(IChatHost host)
     private async Task<T> AwaitAsync<T>(Caller caller, Request<T> request, bool isQuestion, CancellationToken cancel) =>
         ValueOf(await RoomCalls.Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion, cancel).ConfigureAwait(false));
 
-    private static T ValueOf<T>(Result<T> result) =>
-        result.Rejection is { } rejection ? throw new ChatRoomException(rejection.Message, mayHaveTakenEffect: false, isTransient: true) : result.Value;
+    private static RoomReply ReplyOf(Rejection rejection) => rejection.Code switch
+    {
+        nameof(RoomRefusal.Filtered) or MessageFilters.Failed => new RoomReply(RoomRefusal.Filtered, 0, 0) { Reason = rejection.Message },
+        nameof(RoomRefusal.TextTooLong) => new RoomReply(RoomRefusal.TextTooLong, 0, 0),
+        _ => throw FailureOf(rejection),
+    };
+
+    private static ChatRoomException FailureOf(Rejection rejection) =>
+        new(rejection.Message, mayHaveTakenEffect: false, isTransient: rejection is { RetryAfterMs: not null } or { Code: RoomRequest.NotSupported });
+
+    private static T ValueOf<T>(Result<T> result) => result.Rejection is { } rejection ? throw FailureOf(rejection) : result.Value;
 }

@@ -73,7 +73,7 @@ internal sealed class Conference : IRoomRules
         _ when _hasEnded => Refuse(RoomRefusal.Ended),
         JoinCommand join => Join(join, nowUnixMs),
         SayCommand { Text.Length: > ChatRoom.TextCharactersMax } => Refuse(RoomRefusal.TextTooLong),
-        SayCommand say => JoinedSeq(say.User) > 0 ? new(new SaidEvent(say.User, say.Text)) : Refuse(RoomRefusal.NotInRoom),
+        SayCommand say => (say.IsSystem ? _madeBy is not null : JoinedSeq(say.User) > 0) ? new(say.ToEvent()) : Refuse(RoomRefusal.NotInRoom),
         ConferenceCommand.Do act => Do(act),
         _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
     };

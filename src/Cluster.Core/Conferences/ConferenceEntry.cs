@@ -1,3 +1,6 @@
+using System.Text.Json;
+using ActorCluster.Rooms;
+
 namespace ActorCluster.Conferences;
 
 /// <summary>The kind of an entry in a conference's history.</summary>
@@ -49,4 +52,40 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
 
     /// <summary>With <see cref="ConferenceEntryKind.Placed"/>: name of the node; empty for none.</summary>
     public string Node { get; init; } = "";
+
+    /// <summary>The application's type of a message; empty for none.</summary>
+    public string Type { get; init; } = "";
+
+    /// <summary>The application's JSON value on a message; null for none. It is parsed at each call.</summary>
+    public JsonElement? Data
+    {
+        get => CustomData.ValueOf(DataText);
+        init => DataText = CustomData.TextOf(value);
+    }
+
+    private string DataText { get; init; } = "";
+
+    internal static ConferenceEntry From(RoomItem item)
+    {
+        var entry = new ConferenceEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), KindOf(item.Event), item.Event.User);
+        return item.Event switch
+        {
+            SaidEvent said => entry with { Text = said.Text, Type = said.Type, DataText = said.Data },
+            ConferenceEvent.Did did => entry with { Act = did.Act, Whom = did.Whom, Sends = did.Sends },
+            ConferenceEvent.Placed(var media) => entry with { Node = media.Node, Text = media.Reason },
+            _ => entry,
+        };
+    }
+
+    private static ConferenceEntryKind KindOf(RoomEvent happened) => happened switch
+    {
+        CreatedEvent => ConferenceEntryKind.Created,
+        JoinedEvent => ConferenceEntryKind.Joined,
+        LeftEvent => ConferenceEntryKind.Left,
+        SaidEvent => ConferenceEntryKind.Said,
+        ConferenceEvent.Scheduled => ConferenceEntryKind.Scheduled,
+        ConferenceEvent.Waits => ConferenceEntryKind.Waits,
+        ConferenceEvent.Placed => ConferenceEntryKind.Placed,
+        _ => ConferenceEntryKind.Did,
+    };
 }

@@ -60,4 +60,14 @@ public interface IConferences
     /// <param name="cancel">Ends the stream, as leaving the loop does.</param>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     IAsyncEnumerable<ConferenceEntry> ListenAsync(string conference, long? after = null, CancellationToken cancel = default);
+
+    /// <summary>Sends a message with a type and data to the conference's chat. It cannot have files.</summary>
+    /// <inheritdoc cref="SayAsync" path="/*[not(self::summary)]" />
+    Task<RoomReply> SendAsync(string conference, string user, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
+        throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+
+    /// <summary>Posts a message of the server, which has no user, to the conference's chat.</summary>
+    /// <returns>The message's sequence number; rejected if the conference does not exist or has ended.</returns>
+    Task<RoomReply> PostSystemMessageAsync(string conference, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
+        throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 }

@@ -1,11 +1,8 @@
-using System.Buffers.Text;
 using System.Net.Mail;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
 using ActorCluster.Common;
 using ActorCluster.Events;
-using ActorCluster.Membership;
 
 namespace ActorCluster.Notifications;
 
@@ -114,13 +111,10 @@ public sealed class WebhookOptions
     /// <inheritdoc cref="MailOptions.Events" />
     public string Events { get; set; } = string.Join(',', ClusterEvent.Kinds);
 
-    /// <summary>Libraries of Standard Webhooks write theirs in Base64, behind a mark.</summary>
-    internal byte[] Key => Secret.Split('_', 2) is ["whsec", var key] && Base64.IsValid(key) ? Convert.FromBase64String(key) : Encoding.UTF8.GetBytes(Secret);
-
     internal IEnumerable<string> Faults()
     {
         if (Url.Length == 0) yield break;
-        if (!Url.StartsWith("http", StringComparison.OrdinalIgnoreCase) || WitnessAddress.Fault(Url) is not null)
+        if (!StandardWebhook.IsUrl(Url))
             yield return "Webhook:Url cannot be used; give an http or https URL that is not link-local, without name and password.";
         if (Secret.Length < 16) yield return "Webhook:Secret is shorter than 16 characters; give a long random text, for example the output of: openssl rand -hex 32";
     }

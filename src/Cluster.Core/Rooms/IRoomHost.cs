@@ -55,6 +55,18 @@ internal interface IRoomHost
     /// <summary>Members of a room behind a name, by name; null: the database is unavailable.</summary>
     Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit);
 
+    /// <summary>A chat room's description, or none if it does not exist; null: the database is unavailable.</summary>
+    Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room);
+
+    /// <summary>The chat rooms after a key; null: the database is unavailable.</summary>
+    Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit);
+
+    /// <summary>The stored display names of those users who have one; null: the database is unavailable.</summary>
+    Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users);
+
+    /// <summary>Stores a display name; false: the database is unavailable.</summary>
+    Task<bool> SetDisplayNameAsync(string user, string name);
+
     /// <summary>Notes that a member has read a room up to an event; false: the database is unavailable.</summary>
     Task<bool> ReadUpToAsync(string room, string user, long seq);
 

@@ -9,6 +9,9 @@ public sealed record OwnRoom(string Room, long Since, RoomRole Role)
     /// <summary>The display title; if it is empty, the room's name is used.</summary>
     public string Title { get; init; } = "";
 
+    /// <summary>The application's type of the room; empty for none.</summary>
+    public string Type { get; init; } = "";
+
     /// <summary>The sequence number of the room's newest event.</summary>
     public long Head { get; init; }
 

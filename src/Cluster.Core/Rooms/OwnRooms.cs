@@ -22,8 +22,9 @@ internal sealed class OwnRooms
         _reader = reader;
         var (members, journal) = (store.Table(RoomSchema.Members), store.Table(JournalSchema.Journal));
         _rooms = $"""
-            SELECT m.room, m.since, m.role, m.read_to, t.title, h.sequence_number, h.manifest, h.message, r.sequence_number, r.manifest, r.message
+            SELECT m.room, m.since, m.role, m.read_to, t.title, h.sequence_number, h.manifest, h.message, r.sequence_number, r.manifest, r.message, d.type
             FROM {members} m LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = m.room
+            LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = m.room
             LEFT JOIN {journal} h ON h.persistence_id = m.room AND h.sequence_number = (SELECT max(sequence_number) FROM {journal} WHERE persistence_id = m.room)
             LEFT JOIN {journal} r ON r.persistence_id = m.room AND r.sequence_number = (
                 SELECT sequence_number FROM {journal} WHERE persistence_id = m.room AND sequence_number >= m.read_to AND created >= @oldest
@@ -44,7 +45,12 @@ internal sealed class OwnRooms
 
     private static OwnRoom Room(DbDataReader row)
     {
-        var room = new OwnRoom(RoomJournal.RoomOf(row.GetString(0)), row.GetInt64(1), (RoomRole)row.GetInt32(2)) { Read = row.GetInt64(3), Title = row.IsDBNull(4) ? "" : row.GetString(4) };
+        var room = new OwnRoom(RoomJournal.RoomOf(row.GetString(0)), row.GetInt64(1), (RoomRole)row.GetInt32(2))
+        {
+            Read = row.GetInt64(3),
+            Title = row.IsDBNull(4) ? "" : row.GetString(4),
+            Type = row.IsDBNull(11) ? "" : row.GetString(11),
+        };
         if (row.IsDBNull(5)) return room;
         var newest = Event(6);
         // Counted by what each row says of those before it; the first that is kept stands for one that is not.

@@ -39,7 +39,7 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
 
     /// <summary>An item as the user sees it: without the new text of a message that the user may not read.</summary>
     public RoomItem Shown(RoomItem item) =>
-        item.Event is EditedEvent edited && edited.Of < From ? item with { Event = edited with { Text = null }, Encoded = null } : item;
+        item.Event is EditedEvent edited && edited.Of < From ? item with { Event = edited.WithoutContent(), Encoded = null } : item;
 
     /// <summary>Whether an item ends this membership. It is the last one that the user gets.</summary>
     public bool EndsWith(RoomItem item, string user) => item.Seq > Since && item.Event.EndsMembershipOf(user);

@@ -224,7 +224,7 @@ internal abstract partial class RoomActor : UntypedPersistentActor
         var pending = new PendingReply(_memory.Head, asker, new RoomAnswer(call.Number, turn.Reply, null, turn.Failure));
         if (turn.Stored is { } stored)
         {
-            _pending.Enqueue(pending with { WritesText = stored.Changes.Count > 0 || stored.Event is ManagedEvent });
+            _pending.Enqueue(pending with { WritesText = stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent });
             Write(stored, now, message);
         }
         else if (turn.IsSure) AnswerOnceWritten(pending);

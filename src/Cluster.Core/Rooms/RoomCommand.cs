@@ -11,6 +11,18 @@ internal abstract record RoomCommand(string User)
     /// <summary>A fingerprint that tells a retry from another command with the same id. Never 0, and the same in every release.</summary>
     public abstract uint Mark { get; }
 
+    /// <summary>Replaces <see cref="Mark"/> where the caller sent something else, such as a text before a filter rewrote it; 0 for none.</summary>
+    public uint MarkAsSent { get; init; }
+
+    /// <summary>What the room remembers it by.</summary>
+    public uint Fingerprint => MarkAsSent == 0 ? Mark : MarkAsSent;
+
+    /// <summary>What all members must announce because of the fields that it uses; null for nothing.</summary>
+    public virtual string? Capability => null;
+
+    /// <summary>It counts as a message against the rate limits.</summary>
+    public virtual bool IsRateLimited => Intent == CommandIntent.Speak;
+
     /// <summary>The length of all its texts but the user's name, which bounds its size on the wire.</summary>
     public virtual int TextLength => 0;
 

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.ChatRooms;
@@ -31,13 +32,16 @@ public enum RoomEntryKind
 
     /// <summary>The user pinned the message <see cref="RoomEntry.Of"/>, or with <see cref="RoomEntry.IsOff"/> unpinned it.</summary>
     Pinned,
+
+    /// <summary>The user gave the room <see cref="RoomEntry.Type"/> and <see cref="RoomEntry.Data"/>.</summary>
+    DataSet,
 }
 
 /// <summary>An event in a room.</summary>
 /// <param name="Seq">The sequence number, from 1 and without gaps.</param>
 /// <param name="At">When the room accepted the event, by the clock of the node that hosted it.</param>
 /// <param name="Kind">The kind.</param>
-/// <param name="User">The user's name.</param>
+/// <param name="User">The user's id; empty in a system message.</param>
 /// <param name="Text">
 /// What was said, the new text, the emoji, the title or topic; else empty. A message reads as it does now, after all changes.
 /// </param>
@@ -54,6 +58,30 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
 
     /// <summary>To whom it was done; empty where it concerns the room.</summary>
     public string Whom { get; init; } = "";
+
+    /// <summary>The application's type of the message or the room; empty for none.</summary>
+    public string Type { get; init; } = "";
+
+    /// <summary>The application's JSON value on the message or the room; null for none. It is parsed at each call.</summary>
+    public JsonElement? Data
+    {
+        get => CustomData.ValueOf(DataText);
+        init => DataText = CustomData.TextOf(value);
+    }
+
+    /// <summary>Whether it is a message that the server posted, and not a user.</summary>
+    public bool IsSystem => Kind == RoomEntryKind.Said && User.Length == 0;
+
+    /// <summary>Whether it is a message that was edited.</summary>
+    public bool IsEdited { get; init; }
+
+    /// <summary>The files of a message.</summary>
+    public IReadOnlyList<MessageFile> Files { get; init; } = ValueList<MessageFile>.Empty;
+
+    /// <summary>The reactions to a message, the earliest first.</summary>
+    public IReadOnlyList<MessageReaction> Reactions { get; init; } = ValueList<MessageReaction>.Empty;
+
+    internal string DataText { get; init; } = "";
 
     internal static RoomEntry From(RoomItem item) => item.Event.Describe(
         new RoomEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), RoomEntryKind.Did, item.Event.User, ""));

@@ -53,6 +53,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
     private async Task ExpireAsync(string id, IRoomRules rules, long first, long oldest, ExpiryPass pass, CancellationToken cancel)
     {
         var room = await _rows.RangeAsync(id, oldest).ConfigureAwait(false);
+        if (room.LastExpired < first) return; // A feed handler has not had them yet.
         if (room.SnapshotSeq < room.LastExpired) await SaveAsync(id, rules, room.LastExpired, cancel).ConfigureAwait(false);
         if (room.SnapshotSeq < room.LastExpired || Math.Abs(time.GetUtcNow().UtcTicks - room.SnapshotAt) < settlesWithin.Ticks)
         {

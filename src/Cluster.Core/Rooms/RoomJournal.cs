@@ -10,6 +10,9 @@ namespace ActorCluster.Rooms;
 /// <summary>Reads the rooms' rows straight from the journal's table. Thread-safe.</summary>
 internal sealed class RoomJournal : IDisposable
 {
+    /// <summary>Begins the ids of the rooms in which nodes check themselves. No user can name one.</summary>
+    public const string ProbePrefix = "room/\u0001";
+
     private const int RetiredMax = 2 * RoomActor.SnapshotEvery; // More than comes until the next snapshot.
 
     private readonly StoreReader _reader;
@@ -31,12 +34,18 @@ internal sealed class RoomJournal : IDisposable
         Lists = new OwnRooms(store, _reader, OldestTicks);
         Search = new RoomSearch(store, _reader, OldestTicks);
         Files = new FileStore(store, OldestTicks);
+        Catalog = new RoomCatalog(store, _reader);
+        Names = new DisplayNames(store, _reader);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
         _read = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND sequence_number > @after AND {kept} ORDER BY sequence_number LIMIT @limit";
         _some = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND {kept} AND sequence_number IN ";
         _highest = $"SELECT sequence_number FROM {table} WHERE persistence_id = @id ORDER BY sequence_number DESC LIMIT 1";
-        _ages = $"SELECT sequence_number, created FROM {table} WHERE persistence_id = @id AND sequence_number <= @upTo ORDER BY sequence_number LIMIT @limit";
+        _ages = $"""
+            SELECT sequence_number, created FROM {table}
+            WHERE persistence_id = @id AND sequence_number <= @upTo AND {RoomSchema.IsFed(store)}
+            ORDER BY sequence_number LIMIT @limit
+            """;
     }
 
     /// <summary>When the oldest event that may be read was written.</summary>
@@ -60,6 +69,10 @@ internal sealed class RoomJournal : IDisposable
 
     /// <summary>What messages carry.</summary>
     public FileStore Files { get; }
+
+    public RoomCatalog Catalog { get; }
+
+    public DisplayNames Names { get; }
 
     /// <summary>How often the store went back, as far as this node knows; rooms that knew it before begin anew.</summary>
     public int Losses => Volatile.Read(ref _losses);
@@ -101,8 +114,9 @@ internal sealed class RoomJournal : IDisposable
         // The new text of a message stands in the message alone.
         var edited = items.Select(i => i.Event).OfType<EditedEvent>().Select(e => e.Of).Distinct().ToList();
         if (edited.Count == 0) return items;
-        var texts = (await SomeAsync(room, edited).ConfigureAwait(false)).Select(row => row.Stored.Event).OfType<SaidEvent>().Where(m => !m.IsDeleted).ToDictionary(m => m.EditedBy, m => m.Text);
-        return items.ConvertAll(item => item.Event is EditedEvent edit && texts.TryGetValue(item.Seq, out var text) ? item with { Event = edit with { Text = text } } : item);
+        var messages = (await SomeAsync(room, edited).ConfigureAwait(false)).ToDictionary(row => row.Seq, row => row.Stored.Event);
+        return items.ConvertAll(item =>
+            item.Event is EditedEvent edit ? item with { Event = edit.WithContentOf(messages.GetValueOrDefault(edit.Of), item.Seq) } : item);
     }
 
     /// <summary>One event; null where it is not kept.</summary>

@@ -39,7 +39,7 @@ internal sealed class RoomMemory(IRoomRules rules)
         var isOvertaken = false;
         switch (_window.Find(id, out var executed))
         {
-            case CommandKnowledge.Repeat when after != IRoomHost.Unordered && executed.Mark != 0 && executed.Mark != command.Mark:
+            case CommandKnowledge.Repeat when after != IRoomHost.Unordered && executed.Mark != 0 && executed.Mark != command.Fingerprint:
                 return new RoomTurn(null, null, new RoomFailure(HostFailure.IdUsed, $"Command {id.Sequence} was another one. This client shares its token with a second one; reconnect without the token."), IsSure: true);
             case CommandKnowledge.Repeat:
                 // Whether he is still a member must be sure: it opens the room's stream to him.
@@ -54,7 +54,7 @@ internal sealed class RoomMemory(IRoomRules rules)
         }
         if (after > 0 && !_window.HasHandled(id.Client, after))
             return new RoomTurn(null, null, new RoomFailure(HostFailure.OutOfOrder, $"The room has not handled command {after}, which comes before {id.Sequence}. Repeat both in order."));
-        var decision = _room.Decide(command, nowUnixMs);
+        var decision = command is FilteredCommand ? RoomRefusal.Filtered : _room.Decide(command, nowUnixMs);
         if (decision.Event is not { } happened)
         {
             _window.NoteHandled(id);
@@ -66,7 +66,7 @@ internal sealed class RoomMemory(IRoomRules rules)
             _window.NoteHandled(id);
             return new RoomTurn(Record(happened, default, 0, nowUnixMs), new RoomReply(decision.Refusal, 0, Members) { Head = Head });
         }
-        return new RoomTurn(Record(happened, id, command.Mark, nowUnixMs), new RoomReply(RoomRefusal.None, Head, Members));
+        return new RoomTurn(Record(happened, id, command.Fingerprint, nowUnixMs), new RoomReply(RoomRefusal.None, Head, Members));
     }
 
     /// <summary>The text of that command is gone: nothing is to tell of it.</summary>

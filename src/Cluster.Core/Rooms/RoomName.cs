@@ -20,4 +20,7 @@ public static class RoomName
         ArgumentNullException.ThrowIfNull(room);
         return RoomKey.KindOf(room);
     }
+
+    /// <summary>Returns the name of a public room or a conference, the id of a private room, or both users of a conversation with a comma between.</summary>
+    public static string DisplayOf(string room) => KindOf(room) == RoomKind.Direct ? string.Join(',', RoomKey.PeopleOf(room)) : RoomKey.NameOf(room);
 }

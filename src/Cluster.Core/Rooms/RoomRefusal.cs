@@ -64,4 +64,7 @@ public enum RoomRefusal
 
     /// <summary>A file does not exist, belongs to another user or room, or is already attached to a message.</summary>
     NoSuchFile,
+
+    /// <summary>A filter of the application rejected the message, or failed. <see cref="RoomReply.Reason"/> says why.</summary>
+    Filtered,
 }

@@ -15,6 +15,9 @@ public sealed record RoomReply(RoomRefusal Refusal, long Seq, int Members)
     /// </summary>
     public long Since { get; init; } = Seq;
 
+    /// <summary>With <see cref="RoomRefusal.Filtered"/>: the filter's reason, for the user. Otherwise null.</summary>
+    public string? Reason { get; init; }
+
     /// <summary>With a join: the first event that the user may read; 0 for the room's first. Programs are never given it.</summary>
     internal long ReadsFrom { get; init; }
 }

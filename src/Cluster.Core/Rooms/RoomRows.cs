@@ -12,6 +12,7 @@ internal sealed class RoomRows
     private readonly string _removeAll;
     private readonly string _title;
     private readonly string _topic;
+    private readonly string _data;
     private readonly string _rewrite;
     private readonly string _read;
 
@@ -27,6 +28,10 @@ internal sealed class RoomRows
         _removeAll = $"DELETE FROM {members} WHERE room = @room";
         _title = $"INSERT INTO {titles}(room, title, topic) VALUES(@room, @text, '') ON CONFLICT (room) DO UPDATE SET title = excluded.title";
         _topic = $"INSERT INTO {titles}(room, title, topic) VALUES(@room, '', @text) ON CONFLICT (room) DO UPDATE SET topic = excluded.topic";
+        _data = $"""
+            INSERT INTO {store.Table(RoomSchema.Data)}(room, type, data) VALUES(@room, @type, @data)
+            ON CONFLICT (room) DO UPDATE SET type = excluded.type, data = excluded.data
+            """;
         _rewrite = $"UPDATE {store.Table(JournalSchema.Journal)} SET message = @message WHERE persistence_id = @room AND sequence_number = @seq";
         var head = $"(SELECT max(sequence_number) FROM {store.Table(JournalSchema.Journal)} WHERE persistence_id = @room)";
         _read = $"UPDATE {members} SET read_to = CASE WHEN @seq < {head} THEN @seq ELSE {head} END WHERE user_name = @user AND room = @room AND read_to < @seq AND since > 0";
@@ -35,7 +40,7 @@ internal sealed class RoomRows
     /// <summary>For an event that is about to be written; most need none.</summary>
     public IReadOnlyList<StoreStatement> With(string room, StoredEvent stored)
     {
-        if (stored is { Changes.Count: 0, Event: not (CreatedEvent or ManagedEvent) }) return [];
+        if (stored is { Changes.Count: 0, Event: not (CreatedEvent or ManagedEvent or DataSetEvent) }) return [];
         var id = RoomJournal.IdOf(room);
         var statements = stored.Changes.Select(change => Member(id, change)).ToList();
         switch (stored.Event)
@@ -43,6 +48,10 @@ internal sealed class RoomRows
             case CreatedEvent created:
                 if (created.Title.Length > 0) statements.Add(new StoreStatement(_title, ("room", id), ("text", created.Title)));
                 if (created.Topic.Length > 0) statements.Add(new StoreStatement(_topic, ("room", id), ("text", created.Topic)));
+                if (created.Type.Length + created.Data.Length > 0) statements.Add(Data(id, created.Type, created.Data));
+                break;
+            case DataSetEvent set:
+                statements.Add(Data(id, set.Type, set.Data));
                 break;
             case ManagedEvent { Act: RoomAct.Title or RoomAct.Topic } managed:
                 statements.Add(new StoreStatement(managed.Act == RoomAct.Title ? _title : _topic, ("room", id), ("text", managed.Text)));
@@ -65,4 +74,6 @@ internal sealed class RoomRows
 
     /// <summary>Somebody has read up to an event.</summary>
     public StoreStatement Read(string room, string user, long seq) => new(_read, ("seq", seq), ("user", user), ("room", RoomJournal.IdOf(room)));
+
+    private StoreStatement Data(string id, string type, string data) => new(_data, ("room", id), ("type", type), ("data", data));
 }

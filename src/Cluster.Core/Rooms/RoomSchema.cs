@@ -11,6 +11,34 @@ internal static class RoomSchema
     /// <summary>What rooms are shown as, where that is not their name.</summary>
     public const string Titles = "ac_room_title";
 
+    /// <summary>The application's type and data of rooms.</summary>
+    public const string Data = "ac_room_data";
+
+    /// <summary>The names that users signed in with, where these are not their ids.</summary>
+    public const string DisplayNames = "ac_display_name";
+
+    /// <summary>One row for each feed handler: the <c>ordering</c> of the journal up to which it has handled all events.</summary>
+    public const string FeedCursors = "ac_feed_cursor";
+
+    /// <summary>A feed handler that has not run for so long no longer holds back the retention.</summary>
+    public static readonly TimeSpan FeedAbandonedAfter = TimeSpan.FromDays(7);
+
+    /// <summary>The condition that all feed handlers have had a row of the journal.</summary>
+    public static string IsFed(StoreAddress store) =>
+        $"""
+        ordering <= coalesce(
+            (SELECT min(position) FROM {store.Table(FeedCursors)} WHERE seen_at > {store.Sql.NowMs} - {(long)FeedAbandonedAfter.TotalMilliseconds}),
+            {long.MaxValue})
+        """;
+
+    /// <summary>The second migration.</summary>
+    public static IReadOnlyList<string> ForApplications(StoreAddress store) =>
+    [
+        $"CREATE TABLE IF NOT EXISTS {store.Table(Data)}(room TEXT PRIMARY KEY, type TEXT NOT NULL, data TEXT NOT NULL)",
+        $"CREATE TABLE IF NOT EXISTS {store.Table(DisplayNames)}(user_name TEXT PRIMARY KEY, display_name TEXT NOT NULL)",
+        $"CREATE TABLE IF NOT EXISTS {store.Table(FeedCursors)}(name TEXT PRIMARY KEY, position BIGINT NOT NULL, seen_at BIGINT NOT NULL)",
+    ];
+
     /// <summary>Statements that make what is missing and leave what is there.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
     [

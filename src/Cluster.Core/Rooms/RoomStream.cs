@@ -93,7 +93,7 @@ internal sealed class RoomStream
         if (now == message) return;
         Replace(item, now);
         // Its former text goes wherever it stood.
-        if (changed is not ReactedEvent && At(message.EditedBy) is { Event: EditedEvent edited } former && former.Seq < by.Seq) Replace(former, edited with { Text = null });
+        if (changed is not ReactedEvent && At(message.EditedBy) is { Event: EditedEvent edited } former && former.Seq < by.Seq) Replace(former, edited.WithoutContent());
     }
 
     private RoomItem? At(long seq) => seq > Before && seq <= Last ? _window[(int)(seq - Before) - 1] : null;

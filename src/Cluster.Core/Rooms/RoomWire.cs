@@ -85,7 +85,10 @@ internal static class RoomWire
         wire.ClientSeq = stored.Command.Sequence;
         wire.Mark = stored.Mark;
         if (stored.Messages is { } messages) wire.Messages = messages;
-        if (stored.Event is EditedEvent) wire.ClearText(); // It stands in the message, and goes when that is changed again.
+        if (stored.Event is not EditedEvent) return wire;
+        // Both stand in the message, and go when that is changed again.
+        wire.ClearText();
+        wire.Data = "";
         return wire;
     }
 
@@ -176,6 +179,7 @@ internal static class RoomWire
         wire.ClientSeq = call.Id.Sequence;
         wire.After = call.After;
         wire.Trace = call.Trace;
+        wire.Fingerprint = call.Command.MarkAsSent;
         return wire;
     }
 
@@ -183,7 +187,8 @@ internal static class RoomWire
     {
         var command = RoomCodecs.All.OfCommand(wire.Kind).Read(wire);
         var id = new CommandId(Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
-        return new RoomCall(wire.Room, wire.Number, wire.Admin ? command with { IsAdmin = true } : command, id, wire.After) { Trace = wire.Trace };
+        if (wire.Admin || wire.Fingerprint != 0) command = command with { IsAdmin = wire.Admin, MarkAsSent = wire.Fingerprint };
+        return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
     }
 
     private static Wire.RoomAnswers.Types.Item ToWire(RoomAnswer answer) => answer switch

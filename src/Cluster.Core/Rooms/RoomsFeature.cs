@@ -8,7 +8,8 @@ namespace ActorCluster.Rooms;
 /// <summary>The tables that all kinds of rooms share, and their retention.</summary>
 internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalStore writer, IReadOnlyList<RoomKindFeature> kinds) : NodeFeature
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("rooms", 1, RoomSchema.Statements), new("files", 1, FileStore.Statements)];
+    public static readonly IReadOnlyList<Migration> Tables =
+        [new("rooms", 1, RoomSchema.Statements), new("rooms", 2, RoomSchema.ForApplications), new("files", 1, FileStore.Statements)];
 
     public RoomJournal Journal => rooms.Journal;
 

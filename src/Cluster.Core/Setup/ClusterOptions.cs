@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using ActorCluster.Backups;
 using ActorCluster.Common;
 using ActorCluster.Controller;
+using ActorCluster.Feed;
 using ActorCluster.Hooks;
 using ActorCluster.Import;
 using ActorCluster.Jobs;
@@ -75,6 +76,9 @@ public sealed class ClusterOptions : ISettingsRoot
     /// <summary>Mails and webhooks.</summary>
     public NotifyOptions Notify { get; set; } = new();
 
+    /// <summary>Receivers of the events of rooms and conferences, by a name of your choice.</summary>
+    public Dictionary<string, RoomWebhookOptions> Webhooks { get; set; } = new(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>Files of other products.</summary>
     public ImportOptions Import { get; set; } = new();
 
@@ -136,6 +140,12 @@ public sealed class LimitOptions
 
     /// <summary>How long a call to a room is retried before it fails, 10 ms to 5 min.</summary>
     public TimeSpan AskTimeout { get; set; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long the application's filters together may take for one message before it is rejected, 10 ms to 1 min.</summary>
+    public TimeSpan FilterTimeout { get; set; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>How long the application's user directory may take for one request, 10 ms to 1 min.</summary>
+    public TimeSpan DirectoryTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
     /// <summary>Client connections of this node, 1 to 1,000,000; one more is refused with 503.</summary>
     public int Connections { get; set; } = 20_000;

@@ -71,7 +71,7 @@ internal static class ClusterOptionsValidator
 
     private static IEnumerable<string> Duties(ClusterOptions options) =>
     [
-        .. options.Hooks.Faults(), .. options.Notify.Faults(),
+        .. options.Hooks.Faults(), .. options.Notify.Faults(), .. options.Webhooks.SelectMany(w => w.Value.Faults(w.Key, options.Secrets)),
         .. options.Schedules.SelectMany(s => s.Value.Faults(s.Key)), .. options.Checkers.SelectMany(c => c.Value.Faults(c.Key)),
         .. options.Secrets.Intersect(CommaList.Split(options.Notify.Webhook.Secret))
             .Select(_ => "Cluster:Notify:Webhook:Secret is the cluster's secret, and the receiver would have that; give another one."),
@@ -84,6 +84,8 @@ internal static class ClusterOptionsValidator
             yield return $"Cluster:Limits:PassivateAfter is {limits.PassivateAfter}; give 1 s to 1 day.";
         if (limits.AskTimeout < TimeSpan.FromMilliseconds(10) || limits.AskTimeout > TimeSpan.FromMinutes(5))
             yield return $"Cluster:Limits:AskTimeout is {limits.AskTimeout}; give 10 ms to 5 min.";
+        foreach (var (name, time) in ((string, TimeSpan)[])[("FilterTimeout", limits.FilterTimeout), ("DirectoryTimeout", limits.DirectoryTimeout)])
+            if (time < TimeSpan.FromMilliseconds(10) || time > TimeSpan.FromMinutes(1)) yield return $"Cluster:Limits:{name} is {time}; give 10 ms to 1 min.";
         if (limits.Connections is < 1 or > 1_000_000)
             yield return $"Cluster:Limits:Connections is {limits.Connections}; give 1 to 1,000,000.";
         foreach (var (name, messages) in ((string, int)[])[(nameof(limits.UserMessages), limits.UserMessages), (nameof(limits.RoomMessages), limits.RoomMessages)])

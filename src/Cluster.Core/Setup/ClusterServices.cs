@@ -52,6 +52,8 @@ public static class ClusterServices
     private static void AddRooms(IServiceCollection services) => services
         .AddSingleton<IChatHost>(provider => provider.GetRequiredService<ChatHostFeature>().Host)
         .AddSingleton<IRoomFiles>(provider => provider.GetRequiredService<RoomsFeature>().Journal.Files)
+        .AddSingleton(provider => ActivatorUtilities.CreateInstance<MessageFilters>(provider, provider.Options().Limits.FilterTimeout))
+        .AddSingleton(provider => ActivatorUtilities.CreateInstance<UserLookup>(provider, provider.Options().Limits.DirectoryTimeout))
         .AddSingleton<IChatRooms, ChatRoomClient>()
         .AddSingleton<IConferences, ConferenceClient>()
         .AddSingleton<IPresence, PresenceClient>()

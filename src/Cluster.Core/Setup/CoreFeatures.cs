@@ -5,6 +5,7 @@ using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Conferences;
 using ActorCluster.Diagnostics;
+using ActorCluster.Feed;
 using ActorCluster.Hooks;
 using ActorCluster.Jobs;
 using ActorCluster.Legacy;
@@ -55,6 +56,8 @@ internal static class CoreFeatures
         node.Add(new ChatHostFeature(state, host, chat, presence, conferences));
 
         node.Add(new NotificationsFeature(state, node.Controllers, options.Notify));
+        var feed = node.Add(new FeedFeature(state, node.Controllers, roomJournal, presence));
+        foreach (var (name, webhook) in options.Webhooks) feed.AddWebhook(name, webhook);
         node.Add(new BackupsFeature(state, node.Controllers, options.Backup));
         node.Add(new LegacyFeature(state, host));
         var diagnostics = node.Add(new DiagnosticsFeature(state, regions));

@@ -26,6 +26,8 @@ internal sealed class GatewayNode(
 
     public ImmutableArray<string> PageUrls => [.. Lives.Select(l => l.Url).Where(url => url.Length > 0).Distinct(StringComparer.Ordinal)];
 
+    public string DerivedUrl => options.Node.IsClientsDerived ? options.Node.Clients : "";
+
     public ImmutableArray<string> Secrets => admin.Secrets;
 
     public int ConnectionsMax => options.Limits.Connections;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Import;
 using ActorCluster.Lifecycle;
@@ -16,6 +17,8 @@ internal sealed class OptionsFeature(ClusterOptions options, string section, Lis
 {
     public ClusterOptions Options { get; } = options;
 
+    public bool OwnsCluster { get; init; }
+
     /// <summary>Keys of the former engine that mean nothing here.</summary>
     public ImmutableArray<string> Ignored { get; init; } = [];
 
@@ -26,6 +29,10 @@ internal sealed class OptionsFeature(ClusterOptions options, string section, Lis
         foreach (var key in Ignored) context.Log.Ignored(key);
         foreach (var key in Imported.DistinctBy(key => (key.Key, key.Why)))
             context.Log.Imported(OneLine.Of(key.Key), key.Became.Length > 0 ? key.Became : "nothing", key.Why);
-        if (context.Services.GetService<IConfiguration>() is { } configuration) doubts.AddRange(MisspelledKeys.Warnings(configuration, section, Options));
+        if (context.Services.GetService<IConfiguration>() is not { } configuration) return;
+        doubts.AddRange(MisspelledKeys.Warnings(configuration, section, Options));
+        if (Options.Node.Clients.Length > 0 || context.Services.GetService<IChatFront>() is null) return;
+        Options.Node.Clients = ListenUrl.Of(configuration["urls"], OwnsCluster && NodeLink.TryParse(Options.Node.Link, out var link) ? link.Host : null);
+        Options.Node.IsClientsDerived = true;
     }
 }

@@ -3,6 +3,7 @@ using ActorCluster.Admin;
 using ActorCluster.Commands;
 using ActorCluster.Hosting;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -18,17 +19,22 @@ public static class ClusterEndpoints
     {
         services.AddClusterServices();
         services.TryAddSingleton<ClusterGateway>();
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, HandshakeFilter>());
         services.TryAddSingleton<IChatFront>(provider => provider.GetRequiredService<ClusterGateway>());
         return services;
     }
 
+    /// <summary>Adds the gateway's services, and says which claims are the user's id and display name.</summary>
+    public static IServiceCollection AddClusterGateway(this IServiceCollection services, Action<ClusterGatewayOptions> configure) =>
+        services.AddClusterGateway().Configure(configure);
+
     /// <summary>
-    /// Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files. The user is the name of
-    /// <c>HttpContext.User</c>.
+    /// Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files. The user is
+    /// <c>HttpContext.User</c>, as <see cref="ClusterGatewayOptions"/> reads it.
     /// </summary>
     /// <remarks>
-    /// A connection is closed when its cookie or token expires, or by <see cref="Sessions.IClientSessions"/>. The application
-    /// must call <c>UseWebSockets</c> before. A request that is no WebSocket gets 400, one beyond
+    /// A connection is closed when its cookie or token expires, or by <see cref="Sessions.IClientSessions"/>.
+    /// A request that is no WebSocket gets 400, one beyond
     /// <c>Cluster:Limits:Connections</c> 503; each with one line that says why. Web pages, which cannot read that, are told by a
     /// last frame; so are those of a foreign origin, since a browser sends the user's cookies along with them.
     /// </remarks>
@@ -38,22 +44,9 @@ public static class ClusterEndpoints
         // Their addresses say who may use them: what an application asks of its users would keep out pages that another node served.
         endpoints.MapMethods($"{pattern.TrimEnd('/')}/files/{{token}}", [HttpMethods.Get, HttpMethods.Post, HttpMethods.Options], context =>
             gatewayOf().Files is { } files ? files.ServeAsync(context, (string)context.Request.RouteValues["token"]!) : RefuseAsync(context, StatusCodes.Status404NotFound, "This server keeps no files.")).AllowAnonymous();
-        return endpoints.MapMethods(pattern, [HttpMethods.Get, HttpMethods.Connect], async context => // Over HTTPS browsers speak HTTP/2, and there a WebSocket begins with CONNECT.
-        {
-            var gateway = gatewayOf();
-            var origin = context.Request.Headers.Origin.ToString();
-            if (!context.WebSockets.IsWebSocketRequest)
-                await RefuseAsync(context, StatusCodes.Status400BadRequest, "This is a WebSocket endpoint; see docs/client-protocol.md.").ConfigureAwait(false);
-            else if (!gateway.MayConnectFrom(origin, context.Request.Host.Value ?? ""))
-                await SayByeAsync(context, "ForeignOrigin", $"Pages of {origin} may not connect here; serve them from a node, or add their origin to Cluster:Origins.").ConfigureAwait(false);
-            else if (!gateway.TryEnter())
-            {
-                var full = $"Node {gateway.NodeName} has {gateway.ConnectionsMax} connections, as many as it takes (Cluster:Limits:Connections); try the next host.";
-                await (origin.Length > 0 ? SayByeAsync(context, "Full", full) : RefuseAsync(context, StatusCodes.Status503ServiceUnavailable, full)).ConfigureAwait(false);
-            }
-            else
-                await ServeAsync(gateway, context).ConfigureAwait(false);
-        });
+        var serve = endpoints.CreateApplicationBuilder().UseWebSockets().Use(_ => context => AcceptAsync(gatewayOf(), context)).Build();
+        // Over HTTPS browsers speak HTTP/2, and there a WebSocket begins with CONNECT.
+        return endpoints.MapMethods(pattern, [HttpMethods.Get, HttpMethods.Connect], serve).WithMetadata(HandshakeFilter.Marker);
     }
 
     /// <summary>
@@ -100,29 +93,39 @@ public static class ClusterEndpoints
         return services.GetRequiredService<T>;
     }
 
+    private static Task AcceptAsync(ClusterGateway gateway, HttpContext context)
+    {
+        var origin = context.Request.Headers.Origin.ToString();
+        if (!context.WebSockets.IsWebSocketRequest)
+            return RefuseAsync(context, StatusCodes.Status400BadRequest, "This is a WebSocket endpoint; see docs/client-protocol.md.");
+        if (!gateway.MayConnectFrom(origin, context.Request.Host.Value ?? ""))
+        {
+            var foreign = $"Pages of {origin} may not connect here; serve them from a node, or add their origin to Cluster:Origins.";
+            return HandshakeFilter.SayByeAsync(context, "ForeignOrigin", foreign);
+        }
+        if (gateway.TryEnter()) return ServeAsync(gateway, context);
+        return origin.Length > 0
+            ? HandshakeFilter.SayByeAsync(context, "Full", gateway.Full)
+            : RefuseAsync(context, StatusCodes.Status503ServiceUnavailable, gateway.Full);
+    }
+
     private static async Task ServeAsync(ClusterGateway gateway, HttpContext context)
     {
         try
         {
             using var socket = await context.WebSockets.AcceptWebSocketAsync(new WebSocketAcceptContext
             {
+                SubProtocol = HandshakeFilter.ProtocolOf(context),
                 KeepAliveInterval = GatewayLimits.PingEvery,
                 KeepAliveTimeout = GatewayLimits.SilenceAfterPing,
             }).ConfigureAwait(false);
             Activity.Current = null; // Else all that is said in days would be one trace.
-            await gateway.ServeAsync(
-                socket, Credentials.Of(context), context.Request.Path.Value!.Split('/')[^1], context.Connection.RemoteIpAddress).ConfigureAwait(false);
+            await gateway.ServeAsync(socket, new Handshake(context, Credentials.Of(context, gateway.Options))).ConfigureAwait(false);
         }
         finally
         {
             gateway.Leave();
         }
-    }
-
-    private static async Task SayByeAsync(HttpContext context, string code, string reason)
-    {
-        using var socket = await context.WebSockets.AcceptWebSocketAsync().ConfigureAwait(false);
-        await ClusterGateway.SayByeAsync(socket, code, reason).ConfigureAwait(false);
     }
 
     private static Task RefuseAsync(HttpContext context, int status, string reason)

@@ -9,6 +9,9 @@ namespace ActorCluster.Gateway;
 /// <summary>What a client says, after its syntax was checked (docs/client-protocol.md).</summary>
 internal abstract record ClientFrame
 {
+    /// <summary>The frame's own object, and data in it.</summary>
+    public const int DepthMax = CustomData.DepthMax + 1;
+
     /// <summary>The first frame.</summary>
     public sealed record Hello(long Version, string? Token, ImmutableArray<ResumedRoom> Rooms) : ClientFrame;
 
@@ -23,10 +26,19 @@ internal abstract record ClientFrame
 
         /// <summary>With what is asked of a conference's media server.</summary>
         public MediaRequest? Media { get; init; }
+
+        /// <summary>The names that the client gave as <c>users</c> and that nobody has.</summary>
+        public ImmutableArray<string> Unknown { get; init; } = [];
     }
 
     /// <summary>A command that cannot be understood, but whose id can: the client is told which.</summary>
-    public sealed record BadCommand(long Id, string Why) : ClientFrame;
+    public sealed record BadCommand(long Id, string Why) : ClientFrame
+    {
+        public string Code { get; init; } = Rejection.BadCommand;
+
+        /// <summary>The command that it follows; null if that is not known.</summary>
+        public long? Prev { get; init; }
+    }
 
     /// <summary>Nothing that this protocol knows.</summary>
     public sealed record Bad(string Why) : ClientFrame;
@@ -34,8 +46,8 @@ internal abstract record ClientFrame
     public static ClientFrame Parse(ReadOnlyMemory<byte> frame)
     {
         JsonDocument document;
-        try { document = JsonDocument.Parse(frame, new JsonDocumentOptions { MaxDepth = 8 }); }
-        catch (JsonException) { return new Bad("The frame is not JSON; send one JSON object a frame."); }
+        try { document = JsonDocument.Parse(frame, new JsonDocumentOptions { MaxDepth = DepthMax }); }
+        catch (JsonException) { return TooDeep(frame.Span) ?? (ClientFrame)new Bad("The frame is not JSON; send one JSON object a frame."); }
         using (document)
         {
             try
@@ -55,6 +67,31 @@ internal abstract record ClientFrame
                 return new Bad("The frame holds text that is no UTF-8 or lone surrogates.");
             }
         }
+    }
+
+    /// <summary>A command whose name and room came another way than in its fields.</summary>
+    /// <exception cref="InvalidOperationException">A text has half of a surrogate pair.</exception>
+    public static ClientFrame Parse(JsonElement fields, string name, string? address) => ParseFields(fields, long.MaxValue, name, address);
+
+    /// <summary>The rejection of a frame that is JSON but for its depth, if it has an id. A reader takes linear time at any depth.</summary>
+    public static BadCommand? TooDeep(ReadOnlySpan<byte> frame, long id = 0)
+    {
+        var prev = 0L;
+        try
+        {
+            var reader = new Utf8JsonReader(frame, new JsonReaderOptions { MaxDepth = int.MaxValue });
+            while (reader.Read())
+            {
+                if (reader is not { TokenType: JsonTokenType.PropertyName, CurrentDepth: 1 }) continue;
+                if (reader.ValueTextEquals("id"u8) && id == 0 && reader.Read()) id = reader.GetInt64();
+                else if (reader.ValueTextEquals("prev"u8) && reader.Read() && reader.TokenType == JsonTokenType.Number) prev = reader.GetInt64();
+            }
+        }
+        catch (Exception cause) when (cause is JsonException or InvalidOperationException or FormatException)
+        {
+            return null;
+        }
+        return id > 0 ? new BadCommand(id, CustomData.TooDeep.Message) { Code = CustomData.TooDeep.Code, Prev = prev < id ? prev : null } : null;
     }
 
     private static ClientFrame ParseHello(JsonElement root)
@@ -79,7 +116,7 @@ internal abstract record ClientFrame
         if (NumberOf(root, "id", 0) is not (> 0 and var id)) return new BadCommand(0, "id is missing or no whole number above 0.");
         try
         {
-            return ParseCommand(root, id);
+            return TextOf(root, "cmd") is { } name ? ParseFields(root, id, name, AddressOf(root)) : new BadCommand(id, "cmd is missing.");
         }
         catch (InvalidOperationException)
         {
@@ -87,9 +124,8 @@ internal abstract record ClientFrame
         }
     }
 
-    private static ClientFrame ParseCommand(JsonElement root, long id)
+    private static ClientFrame ParseFields(JsonElement root, long id, string name, string? address)
     {
-        if (TextOf(root, "cmd") is not { } name) return new BadCommand(id, "cmd is missing.");
         if (NumberOf(root, "prev", 0) is not (>= 0 and var prev) || prev >= id) return new BadCommand(id, "prev is no whole number from 0 to below id.");
         if (NumberOf(root, "after", -1) is not (>= -1 and var after)) return new BadCommand(id, "after is no whole number of 0 or more.");
         if (NumberOf(root, "limit", -1) is not { } limit) return new BadCommand(id, "limit is no whole number.");
@@ -103,7 +139,6 @@ internal abstract record ClientFrame
                 users.Add(user.GetString()!);
             }
         }
-        var address = AddressOf(root);
         ConferenceFields? conference = null;
         if (RoomFields.Parse(root, out var why) is not { } fields) return new BadCommand(id, $"{name}: {why}");
         if ((name == "schedule" || (name == "do" && address is not null && ConferenceKey.Is(address))) && (conference = ConferenceFields.Parse(root, name, out why)) is null) return new BadCommand(id, $"{name}: {why}");

@@ -5,6 +5,7 @@ using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
+using ActorCluster.Users;
 using To = ActorCluster.Gateway.Addressee;
 
 namespace ActorCluster.Gateway;
@@ -14,15 +15,15 @@ internal static class CommandBindings
 {
     private static readonly Dictionary<string, CommandBinding> s_all = new(StringComparer.Ordinal)
     {
-        ["create"] = new RoomBinding(To.Room, (user, f) => new CreateCommand(user) { IsAttended = true, Title = f.Fields.Title, Topic = f.Fields.Topic }),
+        ["create"] = new RoomBinding(To.Room, Create),
         ["join"] = new RoomBinding(
             To.Room, (user, _) => new JoinCommand(user) { IsAttended = true },
             f => f.Fields.Newest > GatewayLimits.ListMax ? $"a newest of {GatewayLimits.ListMax} at most" : null),
         ["leave"] = new RoomBinding(To.Room, (user, _) => new LeaveCommand(user)),
         ["say"] = new RoomBinding(
-            To.Room, (user, f) => new SayCommand(user, f.Text!) { Reply = f.Fields.Reply, Files = f.Fields.Files },
+            To.Room, (user, f) => new SayCommand(user, f.Text!) { Reply = f.Fields.Reply, Files = f.Fields.Files, Type = f.Fields.Type, Data = f.Fields.Data },
             f => f.Text is null ? "a text; the empty text is legal" : null),
-        ["edit"] = new RoomBinding(To.ChatRoom, (user, f) => new EditCommand(user, f.Fields.Seq, f.Text!), SeqAndText),
+        ["edit"] = new RoomBinding(To.ChatRoom, (user, f) => new EditCommand(user, f.Fields.Seq, f.Text!) { Data = f.Fields.Data }, SeqAndText),
         ["delete"] = new RoomBinding(To.ChatRoom, (user, f) => new DeleteCommand(user, f.Fields.Seq), Seq),
         ["react"] = new RoomBinding(To.ChatRoom, (user, f) => new ReactCommand(user, f.Fields.Seq, f.Text!, f.Fields.IsOff), SeqAndText),
         ["pinMessage"] = new RoomBinding(To.ChatRoom, (user, f) => new PinCommand(user, f.Fields.Seq), Seq),
@@ -30,6 +31,9 @@ internal static class CommandBindings
         ["pinnedMessages"] = new QueryBinding<MessagePage>(To.ChatRoom, (room, f) => new PinnedMessagesRequest(room!, f.Fields.Before), RoomFrames.WritePage)
         { IsPage = true },
         ["do"] = new RoomBinding(To.Room, Act, f => f.Conference is null && f.Fields.Act is null ? $"an act: {RoomFields.Acts}" : null),
+        ["setData"] = new RoomBinding(To.ChatRoom, (user, f) => new SetDataCommand(user, f.Fields.Type, f.Fields.Data)),
+        ["info"] = new QueryBinding<RoomInfo?>(
+            To.ChatRoom, (room, _) => new RoomInfoRequest(room!), (json, room, _) => RoomFrames.WriteInfo(json, room ?? new RoomInfo(""))),
         ["read"] = new QueryBinding<Nothing>(To.Room, (room, f) => new ReadUpToRequest(room!, f.Fields.Seq), lacks: Seq),
         ["typing"] = new(To.ChatRoom),
         ["history"] = new(To.Room, HistoryRange),
@@ -42,7 +46,10 @@ internal static class CommandBindings
         ["file"] = new(To.ChatRoom, f => RoomFile.IsId(f.Fields.File) ? null : "the id of one, as the message that carries it has it"),
         ["rooms"] = new QueryBinding<IReadOnlyList<OwnRoom>>(
             To.Nobody, (_, _) => new OwnRoomsRequest(), (json, rooms, asked) => RoomFrames.WriteOwn(json, rooms, asked.Caller.User)),
-        ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(To.Nobody, (_, f) => new PresenceQuery(f.Users), WriteOnline),
+        ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(To.Nobody, (_, f) => new PresenceQuery(f.Users) { Unknown = f.Unknown.Length }, WriteOnline),
+        ["users"] = new QueryBinding<IReadOnlyList<UserProfile>>(
+            To.Nobody, (_, f) => new UsersRequest(f.Users, f.Text, f.Limit), (json, profiles, _) => UserFrames.WriteProfiles(json, profiles)),
+        ["renew"] = new(To.Nobody),
         ["status"] = new QueryBinding<Nothing>(
             To.Nobody, (_, f) => new StatusRequest(f.Fields.Show!.Value, f.Text ?? ""),
             lacks: f => f.Fields.Show is null ? "a show: available, away, busy, doNotDisturb or invisible" : null),
@@ -59,10 +66,16 @@ internal static class CommandBindings
 
     public static Rejection Unknown { get; } = new(Rejection.BadCommand, $"Unknown cmd; there are {string.Join(", ", s_all.Keys)}.");
 
+    public static Rejection BadRoomName { get; } =
+        new("BadRoomName", $"A room's name has 1 to {ChatNames.CharactersMax} characters, no control characters, and something to see in it.");
+
     public static CommandBinding? Find(string name) => s_all.GetValueOrDefault(name);
 
     private static QueryBinding<MediaReply> MediaCall() =>
         new(To.Conference, (room, f) => new MediaCallRequest(room!, f.Media!), (json, reply, _) => MediaFields.Write(json, reply));
+
+    private static CreateCommand Create(string user, ClientFrame.Command frame) =>
+        new(user) { IsAttended = true, Title = frame.Fields.Title, Topic = frame.Fields.Topic, Type = frame.Fields.Type, Data = frame.Fields.Data };
 
     private static RoomCommand Act(string user, ClientFrame.Command frame) => frame.Conference is { } conference
         ? new ConferenceCommand.Do(user, conference.Act, conference.Whom, conference.Media)
@@ -87,6 +100,7 @@ internal static class CommandBindings
         json.WriteStartArray("online");
         foreach (var person in people.Where(person => person.IsOnline)) json.WriteStringValue(person.User);
         json.WriteEndArray();
+        UserFrames.WriteUnknown(json, asked.Frame.Unknown);
     }
 
     private static void WriteState(Utf8JsonWriter json, (ConferenceState State, long Head) known, QueryContext asked)

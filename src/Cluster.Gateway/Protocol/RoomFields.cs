@@ -1,6 +1,7 @@
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
@@ -13,49 +14,58 @@ internal sealed record RoomFields
     public static readonly RoomFields None = new();
 
     /// <summary>With <c>edit</c>, <c>delete</c>, <c>react</c> and <c>read</c>; 0 for none.</summary>
-    public long Seq { get; private init; }
+    public long Seq { get; init; }
 
     /// <summary>With <c>say</c>; 0 for none.</summary>
-    public long Reply { get; private init; }
+    public long Reply { get; init; }
 
     /// <summary>With <c>join</c>; -1 for none.</summary>
-    public long Newest { get; private init; } = -1;
+    public long Newest { get; init; } = -1;
 
     /// <summary>With <c>history</c>; 0 for none.</summary>
-    public long Before { get; private init; }
+    public long Before { get; init; }
 
     /// <summary>With <c>react</c>.</summary>
-    public bool IsOff { get; private init; }
+    public bool IsOff { get; init; }
 
     /// <summary>With <c>create</c>.</summary>
-    public string Title { get; private init; } = "";
+    public string Title { get; init; } = "";
 
     /// <inheritdoc cref="Title" />
-    public string Topic { get; private init; } = "";
+    public string Topic { get; init; } = "";
+
+    /// <summary>With <c>say</c>, <c>create</c> and <c>setData</c>.</summary>
+    public string Type { get; init; } = "";
+
+    /// <summary>With the same and <c>edit</c>, as <see cref="CustomData"/> keeps it.</summary>
+    public string Data { get; init; } = "";
+
+    /// <summary>With <c>renew</c>. It must never be logged.</summary>
+    public string AccessToken { get; init; } = "";
 
     /// <summary>With <c>members</c>.</summary>
-    public string Behind { get; private init; } = "";
+    public string Behind { get; init; } = "";
 
     /// <summary>With <c>attach</c>.</summary>
-    public string Name { get; private init; } = "";
+    public string Name { get; init; } = "";
 
     /// <inheritdoc cref="Name" />
-    public long Bytes { get; private init; }
+    public long Bytes { get; init; }
 
     /// <summary>With <c>file</c>: its id.</summary>
-    public string File { get; private init; } = "";
+    public string File { get; init; } = "";
 
     /// <summary>With <c>say</c>: ids of what the message carries.</summary>
-    public IReadOnlyList<string> Files { get; private init; } = [];
+    public IReadOnlyList<string> Files { get; init; } = [];
 
     /// <summary>With <c>do</c>.</summary>
-    public string Whom { get; private init; } = "";
+    public string Whom { get; init; } = "";
 
     /// <summary>With <c>do</c>; null where it is no act of rooms.</summary>
-    public RoomAct? Act { get; private init; }
+    public RoomAct? Act { get; init; }
 
     /// <summary>With <c>status</c>; null where it is no availability.</summary>
-    public Availability? Show { get; private init; }
+    public Availability? Show { get; init; }
 
     /// <summary>Said of an act that there is not.</summary>
     public static string Acts => $"one of {s_acts}";
@@ -73,6 +83,9 @@ internal sealed record RoomFields
             IsOff = root.TryGetProperty("off", out var off) && off.ValueKind == JsonValueKind.True,
             Title = Text("title", ref why),
             Topic = Text("topic", ref why),
+            Type = Text("type", ref why),
+            Data = root.TryGetProperty("data", out var data) ? CustomData.TextOf(data) : "",
+            AccessToken = Text("accessToken", ref why),
             Behind = Text("behind", ref why),
             Name = Text("name", ref why),
             Bytes = Number("bytes", 0, ref why),

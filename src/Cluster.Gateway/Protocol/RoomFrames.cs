@@ -13,8 +13,12 @@ internal static class RoomFrames
     {
         switch (item.Event)
         {
-            case CreatedEvent { Topic.Length: > 0 } created:
-                w.WriteString("text", created.Topic);
+            case CreatedEvent created:
+                if (created.Topic.Length > 0) w.WriteString("text", created.Topic);
+                WriteData(w, created.Type, created.Data);
+                break;
+            case DataSetEvent set:
+                WriteData(w, set.Type, set.Data);
                 break;
             case SaidEvent said:
                 WriteMessage(w, said);
@@ -22,6 +26,7 @@ internal static class RoomFrames
             case EditedEvent edited:
                 w.WriteNumber("of", edited.Of);
                 if (edited.Text is { } text) w.WriteString("text", text);
+                WriteData(w, "", edited.Data);
                 break;
             case ManagedEvent managed:
                 w.WriteString("act", ConferenceFields.NameOf(managed.Act.ToString()));
@@ -41,11 +46,17 @@ internal static class RoomFrames
     /// <summary>As many messages as a frame should hold, at least one, and for one room where the next page begins.</summary>
     public static void WritePage(Utf8JsonWriter w, MessagePage page, QueryContext asked)
     {
+        var before = WriteFound(w, page, asked.Frame.Room, asked.Caller.User);
+        if (before > 0) w.WriteNumber("before", before);
+    }
+
+    /// <summary>Returns before which message the next page begins; 0 if there is none, or if no room was named.</summary>
+    public static long WriteFound(Utf8JsonWriter w, MessagePage page, string? room, string user)
+    {
         var bytes = 0;
         var shown = page.Found.TakeWhile((found, i) => (bytes += ServerFrames.Item(found.Item).Length) <= GatewayLimits.FrameBytesSoft || i == 0).ToList();
-        WriteFound(w, shown.Select(found => (asked.Frame.Room ?? AddressFor(asked.Caller.User, found.Room), found.Item)));
-        var before = shown.Count < page.Found.Count ? shown[^1].Item.Seq : page.Before;
-        if (asked.Frame.Room is not null && before > 0) w.WriteNumber("before", before);
+        WriteFound(w, shown.Select(found => (room ?? AddressFor(user, found.Room), found.Item)));
+        return room is null ? 0 : shown.Count < page.Found.Count ? shown[^1].Item.Seq : page.Before;
     }
 
     public static void WriteMembers(Utf8JsonWriter w, IReadOnlyList<RoomMember> members)
@@ -66,6 +77,24 @@ internal static class RoomFrames
         w.WriteStartArray("rooms");
         foreach (var room in rooms) WriteOwn(w, room, user);
         w.WriteEndArray();
+    }
+
+    public static void WriteInfo(Utf8JsonWriter w, RoomInfo room)
+    {
+        w.WriteString("title", room.Title);
+        w.WriteString("topic", room.Topic);
+        w.WriteString("type", room.Type);
+        WriteData(w, "", room.DataText);
+        w.WriteNumber("members", room.Members);
+        w.WriteNumber("head", room.Head);
+    }
+
+    private static void WriteData(Utf8JsonWriter w, string type, string data)
+    {
+        if (type.Length > 0) w.WriteString("type", type);
+        if (data.Length == 0) return;
+        w.WritePropertyName("data");
+        w.WriteRawValue(data, skipInputValidation: true);
     }
 
     /// <summary>An event without a format of its own has the fields of its entry.</summary>
@@ -96,6 +125,7 @@ internal static class RoomFrames
         w.WriteStartObject();
         ServerFrames.WriteAddress(w, AddressFor(user, room.Room));
         if (room.Title.Length > 0) w.WriteString("title", room.Title);
+        WriteData(w, room.Type, "");
         if (room.Since == 0) w.WriteBoolean("invited", true);
         else
         {
@@ -127,6 +157,8 @@ internal static class RoomFrames
     private static void WriteMessage(Utf8JsonWriter w, SaidEvent said)
     {
         w.WriteString("text", said.Text);
+        if (said.User.Length == 0) w.WriteBoolean("system", true);
+        WriteData(w, said.Type, said.Data);
         if (said.Reply > 0) w.WriteNumber("reply", said.Reply);
         if (said.IsDeleted) w.WriteBoolean("deleted", true);
         else if (said.EditedBy > 0) w.WriteBoolean("edited", true);

@@ -26,7 +26,14 @@ internal static class ServerFrames
         },
         RoomKey.NameOf(room));
 
-    public static byte[] Welcome(string client, string token, bool resumed, string node, string user, int spreadMs, IEnumerable<ChatNode> hosts) => Write(w =>
+    /// <summary>A duration, since the client's clock may be wrong.</summary>
+    public static void WriteExpiry(Utf8JsonWriter w, TimeSpan? left)
+    {
+        if (left is { } time) w.WriteNumber("expiresInMs", (long)time.TotalMilliseconds);
+    }
+
+    public static byte[] Welcome(
+        string client, string token, bool resumed, string node, string user, int spreadMs, IEnumerable<ChatNode> hosts, TimeSpan? expiresIn = null) => Write(w =>
     {
         w.WriteString("op", "welcome");
         w.WriteNumber("v", 1);
@@ -36,6 +43,7 @@ internal static class ServerFrames
         w.WriteString("node", node);
         w.WriteString("user", user);
         w.WriteNumber("spreadMs", spreadMs);
+        WriteExpiry(w, expiresIn);
         WriteHosts(w, hosts);
         w.WriteStartObject("limits");
         w.WriteNumber("textChars", ChatRoom.TextCharactersMax);
@@ -74,18 +82,7 @@ internal static class ServerFrames
     public static byte[] Presence(IReadOnlyList<PersonPresence> people) => Write(w =>
     {
         w.WriteString("op", "presence");
-        w.WriteStartArray("people");
-        foreach (var person in people)
-        {
-            w.WriteStartObject();
-            w.WriteString("user", person.User);
-            w.WriteBoolean("online", person.IsOnline);
-            if (person.Show != Availability.Available) w.WriteString("show", ConferenceFields.NameOf(person.Show.ToString()));
-            if (person.Text.Length > 0) w.WriteString("text", person.Text);
-            if (person.LastSeen is { } seen) w.WriteNumber("seen", seen.ToUnixTimeMilliseconds());
-            w.WriteEndObject();
-        }
-        w.WriteEndArray();
+        UserFrames.WritePeople(w, people);
     });
 
     /// <summary>The list of the user's rooms has changed.</summary>
@@ -191,7 +188,7 @@ internal static class ServerFrames
         w.WriteEndArray();
     }
 
-    private static byte[] Write(Action<Utf8JsonWriter> fields)
+    public static byte[] Write(Action<Utf8JsonWriter> fields)
     {
         var buffer = new ArrayBufferWriter<byte>(256);
         using var writer = new Utf8JsonWriter(buffer, Json);

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Net;
 using System.Net.WebSockets;
 using ActorCluster.Admin;
 using ActorCluster.Commands;
@@ -9,7 +8,9 @@ using ActorCluster.Conferences;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway;
 
@@ -30,9 +31,11 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private readonly Timer _clock;
     private volatile bool _isStopped;
     private int _connections;
+    private int _hasWarnedOfHosts;
 
-    public ClusterGateway(IChatHost host, IGatewayNode node, ILogger<ClusterGateway> log, TimeProvider? time = null, IMediaCalls? media = null, IRoomPolicy? policy = null, IRoomFiles? files = null,
-        Meters? meters = null)
+    public ClusterGateway(
+        IChatHost host, IGatewayNode node, IServiceProvider services, IOptions<ClusterGatewayOptions> options, ILogger<ClusterGateway> log,
+        TimeProvider? time = null, IMediaCalls? media = null, IRoomPolicy? policy = null, IRoomFiles? files = null, Meters? meters = null)
     {
         meters?.Show("client.connections", "connection", "Clients of this node.", () => _connections);
         host.RoomsChanged += TellOfRooms;
@@ -41,16 +44,37 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         _rooms = new RoomRelayDriver(host, log.RoomsUnreadable);
         host.WentBack += ReadAgain; // After the relays' own handler, so that clients which come back find none of the old ones.
         Tokens = new SessionToken(() => node.Secrets);
+        Options = options.Value;
+        AccessTokens = new AccessTokens(services, Options);
+        DisplayNames = new DisplayNameWriter(host, _time);
         Dispatcher = new CommandDispatcher(host)
         {
             Media = media,
             Policy = policy is null ? null : (user, intent, room) => policy.WhyNotAsync(user, WishOf(intent), room),
             Limits = new RateLimits(node.UserMessages, node.RoomMessages, _time),
+            Filters = services.GetService<MessageFilters>(),
+            Users = services.GetService<UserLookup>(),
         };
         _clock = new Timer(_ => Tick(), null, TickEvery, TickEvery);
     }
 
     public SessionToken Tokens { get; }
+
+    public ClusterGatewayOptions Options { get; }
+
+    public AccessTokens AccessTokens { get; }
+
+    public DisplayNameWriter DisplayNames { get; }
+
+    public OpenStreams Streams { get; } = new();
+
+    public IChatHost Host => _host;
+
+    public RoomRelayDriver Relays => _rooms;
+
+    public bool TakesClients => !_isStopped && !_node.IsBackEnd && _node.Readiness.IsReady;
+
+    public string Full => $"Node {NodeName} has {ConnectionsMax} connections, as many as it takes (Cluster:Limits:Connections); try the next host.";
 
     /// <summary>For all clients of this node, so that they share its rate limits.</summary>
     public CommandDispatcher Dispatcher { get; }
@@ -95,21 +119,17 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public void Leave() => Interlocked.Decrement(ref _connections);
 
     /// <summary>Serves one WebSocket until it ends.</summary>
-    /// <param name="socket">Open.</param>
-    /// <param name="credentials">Whose it is.</param>
-    /// <param name="path">The last part of its address: addresses of files are relative to it.</param>
-    /// <param name="from">The client's address.</param>
-    public async Task ServeAsync(WebSocket socket, Credentials credentials, string path, IPAddress? from)
+    public async Task ServeAsync(WebSocket socket, Handshake handshake)
     {
-        var user = credentials.Principal.Identity?.Name;
-        if (_isStopped || _node.IsBackEnd || !_node.Readiness.IsReady)
+        var credentials = handshake.Credentials;
+        if (!TakesClients)
         {
             await SayByeAsync(socket, "NotServing", $"Node {NodeName} cannot serve now; try the next host.").ConfigureAwait(false);
             return;
         }
-        if (user is null || !ChatNames.IsUser(user))
+        if (credentials.User is null)
         {
-            await SayByeAsync(socket, "NoUser", "The request names no user of 1 to 64 characters; sign in first.").ConfigureAwait(false);
+            await SayByeAsync(socket, "NoUser", credentials.Fault).ConfigureAwait(false);
             return;
         }
         if (credentials.ExpiresAt <= UtcNow)
@@ -118,9 +138,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             return;
         }
 
-        var session = new GatewaySession(this, _host, _rooms, socket, credentials, user, path.Length > 0
-            ? $"{Uri.EscapeDataString(path)}/files/" : "files/", _log)
-        { From = from };
+        await DisplayNames.NoteAsync(credentials).ConfigureAwait(false);
+        var session = new GatewaySession(this, socket, handshake, _log) { IsToldOfHosts = MayKnowHosts(handshake) };
         _sessions[session] = 0;
         if (_isStopped) await SendAwayAsync(session, "The node stops.").ConfigureAwait(false); // It did not see this one.
         await session.RunAsync().ConfigureAwait(false);
@@ -147,7 +166,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     /// <summary>Where a client may connect, in fail-over order; those of equal rank by age.</summary>
     public ImmutableArray<ChatNode> Hosts(GatewaySession session, bool withSelf) =>
     [
-        .. _host.Nodes.Where(node => node.Url.Length > 0 && (withSelf || node.Name != NodeName)).OrderBy(node => _node.Affinity switch
+        .. _host.Nodes.Where(node => session.IsToldOfHosts && node.Url.Length > 0 && (withSelf || node.Name != NodeName)).OrderBy(node => _node.Affinity switch
         {
             Affinity.User => HostRanks.For(node.Name, session.User),
             Affinity.Ip => HostRanks.For(node.Name, $"{session.From?.MapToIPv6()}"),
@@ -160,12 +179,13 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     {
         var found = _sessions.Keys.Where(open => open.User == user && (session is null || open.Credentials.Session == session)).ToList();
         found.ForEach(open => open.SignOut());
-        return found.Count;
+        return found.Count + Streams.End(open => open.User == user && (session is null || open.Session == session));
     }
 
     public async Task StopAsync(string reason)
     {
         _isStopped = true;
+        Streams.End(_ => true);
         if (Files is not null) await Files.StopAsync().ConfigureAwait(false);
         await Task.WhenAll(_sessions.Keys.Select(s => SendAwayAsync(s, reason))).ConfigureAwait(false);
         _rooms.Dispose();
@@ -191,12 +211,26 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private static bool IsSame(Uri page, string url) =>
         Uri.TryCreate(url, UriKind.Absolute, out var known) && page.Port == known.Port && (page.Host == known.Host || (page.IsLoopback && known.IsLoopback));
 
+    /// <summary>An address that nobody has configured may be one behind a proxy, so only clients that came by it learn of the others.</summary>
+    private bool MayKnowHosts(Handshake handshake)
+    {
+        var request = handshake.Context.Request;
+        var may = _node.DerivedUrl.Length == 0
+            || (handshake.IsDirect && Uri.TryCreate($"{request.Scheme}://{request.Host}", UriKind.Absolute, out var used) && IsSame(used, _node.DerivedUrl));
+        if (_hasWarnedOfHosts == 0 && _host.Nodes is { Length: > 1 } nodes && (!may || nodes.All(node => node.Url.Length == 0))
+            && handshake.IsDirect && Interlocked.Exchange(ref _hasWarnedOfHosts, 1) == 0)
+            _log.NoFailOver();
+        return may;
+    }
+
     private Task SendAwayAsync(GatewaySession session, string reason) => session.GoAwayAsync(ServerFrames.GoAway(reason, Hosts(session, withSelf: false)), GoAwayLimit);
 
     private void Tick()
     {
         var now = Now;
         var unfit = _node.IsStranded ? "This node cannot reach the database or other nodes." : _node.IsBackEnd ? "This node is a back end now." : null;
+        var utcNow = UtcNow;
+        Streams.End(open => unfit is not null || open.ExpiresAt <= utcNow);
         foreach (var (session, _) in _sessions)
         {
             if (unfit is not null) _ = SendAwayAsync(session, unfit);
@@ -208,6 +242,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     /// <summary>Each client says in its next hello what it has seen, and is told how much of that still stands.</summary>
     private void ReadAgain()
     {
+        Streams.End(_ => true);
         foreach (var (session, _) in _sessions)
             _ = session.GoAwayAsync(ServerFrames.GoAway("The database went back.", Hosts(session, withSelf: true)), GoAwayLimit, atOnce: true);
     }

@@ -13,14 +13,34 @@ internal sealed partial class GatewaySession
     private readonly Dictionary<long, long> _refusedHere = [];
     private int _unanswered;
 
+    private async Task ResolveAsync(ClientFrame.Command named)
+    {
+        try
+        {
+            var (command, rejection) = await _names.ResolveAsync(_caller, named).ConfigureAwait(false);
+            if (rejection is null && !_isClosing) Execute(command);
+            else if (rejection is not null) Reject(named, rejection);
+        }
+        catch (HostException failure)
+        {
+            if (!failure.IsRetryable) NoteRefused(named.Id, named.Prev);
+            Answer(ErrorOf(named, failure));
+        }
+    }
+
+    private void Reject(ClientFrame.Command command, Rejection rejection)
+    {
+        NoteRefused(command.Id, command.Prev);
+        Answer(ServerFrames.Error(command.Id, rejection));
+    }
+
     private void Execute(ClientFrame.Command command)
     {
         var binding = CommandBindings.Find(command.Name);
         var room = command.Room is null || binding is null or { To: Addressee.Nobody } ? null : KeyOf(command.Room);
         if (Check(command, binding, room) is { } rejection)
         {
-            NoteRefused(command);
-            Answer(ServerFrames.Error(command.Id, rejection));
+            Reject(command, rejection);
             return;
         }
 
@@ -47,7 +67,7 @@ internal sealed partial class GatewaySession
         if (Volatile.Read(ref _unanswered) >= GatewayLimits.Unanswered)
             return new Rejection("TooManyUnanswered", $"{GatewayLimits.Unanswered} commands are unanswered; wait for answers first.");
         if (room is null && command.Room is not null && binding is { To: not Addressee.Nobody })
-            return new Rejection("BadRoomName", $"A room's name has 1 to {ChatNames.CharactersMax} characters, no control characters, and something to see in it.");
+            return CommandBindings.BadRoomName;
         return binding is null ? CommandBindings.Unknown : binding.Check(command);
     }
 
@@ -87,7 +107,7 @@ internal sealed partial class GatewaySession
             var result = await _gateway.Dispatcher.DispatchAsync(_caller, request).ConfigureAwait(false);
             if (result.Rejection is { } rejection)
             {
-                if (rejection.RetryAfterMs is null) NoteRefused(command);
+                if (rejection.RetryAfterMs is null) NoteRefused(command.Id, command.Prev);
                 answer = ServerFrames.Error(command.Id, rejection);
             }
             else
@@ -160,12 +180,12 @@ internal sealed partial class GatewaySession
         Answer(frame);
     }
 
-    private void NoteRefused(ClientFrame.Command command)
+    private void NoteRefused(long id, long prev)
     {
         lock (_refusedHere)
         {
             if (_refusedHere.Count >= 2 * GatewayLimits.Unanswered) _refusedHere.Clear(); // The room then says OutOfOrder once, and the client names another prev.
-            _refusedHere[command.Id] = command.Prev;
+            _refusedHere[id] = prev;
         }
     }
 

@@ -37,7 +37,7 @@ internal sealed partial class GatewaySession : IPresenceListener
 
     private Task WatchAsync(ClientFrame.Command command)
     {
-        AnswerRead(Done(command)); // What is known follows it.
+        AnswerRead(ServerFrames.Ok(command.Id, w => UserFrames.WriteUnknown(w, command.Unknown))); // What is known follows it.
         _host.Watch(this, [.. command.Users.Distinct(StringComparer.Ordinal)]);
         return Task.CompletedTask;
     }

@@ -2,9 +2,9 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.WebSockets;
 using System.Security.Cryptography;
-using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Rooms;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Gateway;
@@ -26,24 +26,38 @@ internal sealed partial class GatewaySession : IRoomSubscriber
     private volatile bool _isClosing;
     private TimeSpan _tokenAt;
     private int _badFrames;
-    private readonly Caller _caller;
+    private volatile Caller _caller;
+    private volatile Credentials _credentials;
     private ClientId _client;
     private int _spreadMs;
     private readonly string _filesAt;
+    private readonly HttpContext _request;
+    private readonly ClientNames _names;
 
-    public GatewaySession(ClusterGateway gateway, IChatHost host, RoomRelayDriver relays,
-        WebSocket socket, Credentials credentials, string user, string filesAt, ILogger log)
+    public GatewaySession(ClusterGateway gateway, WebSocket socket, Handshake handshake, ILogger log)
     {
-        (_gateway, _host, _relays, _socket, Credentials, User, _filesAt, _log) = (gateway, host, relays, socket, credentials, user, filesAt, log);
-        _caller = new Caller(user, credentials.Principal);
+        _gateway = gateway;
+        _host = gateway.Host;
+        _relays = gateway.Relays;
+        _socket = socket;
+        _log = log;
+        _request = handshake.Context;
+        _credentials = handshake.Credentials;
+        _filesAt = handshake.FilesAt;
+        From = _request.Connection.RemoteIpAddress;
+        User = _credentials.User!;
+        _caller = new Caller(User, _credentials.Principal);
+        _names = new ClientNames(User, _host, gateway.Dispatcher.Users);
         _stays = new StayOrder(_lock);
     }
 
     public string User { get; }
 
-    public Credentials Credentials { get; }
+    public Credentials Credentials => _credentials;
 
-    public IPAddress? From { get; init; }
+    public IPAddress? From { get; }
+
+    public bool IsToldOfHosts { get; init; }
 
     public ClientId Client => _client;
 
@@ -138,23 +152,22 @@ internal sealed partial class GatewaySession : IRoomSubscriber
         else return Refuse("BadToken", reason);
         _gateway.Greeted(_client, this);
         (_tokenAt, _spreadMs) = (Now, _gateway.SpreadMs);
-        Answer(ServerFrames.Welcome(_client.ToString(), _gateway.Tokens.Issue(User, _client, now), resumed: hello.Token is not null, _gateway.NodeName, User, _spreadMs, _gateway.Hosts(this, withSelf: true)));
+        Answer(ServerFrames.Welcome(
+            _client.ToString(), _gateway.Tokens.Issue(User, _client, now), resumed: hello.Token is not null, _gateway.NodeName, User, _spreadMs,
+            _gateway.Hosts(this, withSelf: true), Credentials.ExpiresAt - now));
+        try
+        {
+            await _names.LearnAsync(_caller, hello.Rooms.Select(room => room.Room)).ConfigureAwait(false);
+        }
+        catch (HostException failure)
+        {
+            return Refuse("NotServing", failure.Message);
+        }
         foreach (var room in hello.Rooms) Resume(room);
         return true;
     }
 
-    /// <summary>The room that the client means, whatever way it spells the name; null where none can have that name.</summary>
-    private string? KeyOf(string room)
-    {
-        var name = RoomKey.NameOf(room);
-        return RoomKey.KindOf(room) switch
-        {
-            RoomKind.Direct => ChatNames.IsUser(name) ? RoomKey.Direct(User, name) : null,
-            RoomKind.Private => ChatNames.TryForm(name) is { } id ? RoomKey.Private(id) : null,
-            RoomKind.Conference => ChatNames.TryForm(name) is { } conference ? ConferenceKey.Of(conference) : null,
-            _ => _host.FormerNames.GetValueOrDefault(name) ?? ChatNames.TryForm(name),
-        };
-    }
+    private string? KeyOf(string room) => _names.KeyOf(room);
 
     private static ClientId NewClient()
     {
@@ -173,11 +186,18 @@ internal sealed partial class GatewaySession : IRoomSubscriber
                 case null:
                 case not null when _isClosing:
                     return;
+                case ClientFrame.Command { Name: "renew" } renewal:
+                    Answer(await RenewAsync(renewal).ConfigureAwait(false));
+                    break;
+                case ClientFrame.Command named when _names.NeedsDirectory(named):
+                    await ResolveAsync(named).ConfigureAwait(false); // Nothing else is read meanwhile, which keeps the commands in order.
+                    break;
                 case ClientFrame.Command command:
                     Execute(command);
                     break;
                 case ClientFrame.BadCommand bad:
-                    Answer(ServerFrames.Error(bad.Id, "BadCommand", bad.Why, retry: false));
+                    if (bad.Prev is { } prev) NoteRefused(bad.Id, prev);
+                    Answer(ServerFrames.Error(bad.Id, bad.Code, bad.Why, retry: false));
                     break;
                 case ClientFrame.Bad bad:
                     if (!MayGoOn(bad.Why)) return;
@@ -197,6 +217,29 @@ internal sealed partial class GatewaySession : IRoomSubscriber
         if (frame != ReceivedFrame.TooLong) return ClientFrame.Parse(frame.Memory);
         Refuse("FrameTooLong", $"A frame may have {max} bytes; this one is longer. Split the work into smaller commands.");
         return null;
+    }
+
+    /// <summary>Replaces the connection's credentials, and returns the answer.</summary>
+    private async Task<byte[]> RenewAsync(ClientFrame.Command command)
+    {
+        Credentials? renewed;
+        try
+        {
+            renewed = await _gateway.AccessTokens.RenewAsync(_request, command.Fields.AccessToken).WaitAsync(_closed.Token).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (!_closed.IsCancellationRequested)
+        {
+            _log.RenewalFailed(User, cause.GetType().Name); // Its message might quote the token.
+            return ServerFrames.Error(command.Id, "Unavailable", "The token could not be checked; ask again.", retry: true, afterMs: 1_000);
+        }
+        var left = renewed?.ExpiresAt - _gateway.UtcNow;
+        if (renewed?.User is null || left <= TimeSpan.Zero)
+            return ServerFrames.Error(command.Id, "NoUser", "The access token was not accepted: it has expired, or is not for this server.", retry: false);
+        if (renewed.User != User) return ServerFrames.Error(command.Id, "OtherUser", $"The access token is not of {User}.", retry: false);
+        _credentials = renewed;
+        _caller = new Caller(User, renewed.Principal);
+        await _gateway.DisplayNames.NoteAsync(renewed).ConfigureAwait(false);
+        return ServerFrames.Ok(command.Id, w => ServerFrames.WriteExpiry(w, left));
     }
 
     private bool MayGoOn(string why)

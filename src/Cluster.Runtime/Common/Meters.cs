@@ -31,6 +31,13 @@ internal sealed class Meters : IDisposable
     public void Show(string name, string counted, string description, Func<long> read) =>
         _meter.CreateObservableUpDownCounter($"actorcluster.{name}", read, $"{{{counted}}}", description);
 
+    /// <summary>A duration for each of some names, read whenever somebody asks. Those without a value are left out.</summary>
+    public void ShowSeconds(string name, string description, string tag, Func<IEnumerable<(string Name, double? Seconds)>> read) =>
+        _meter.CreateObservableGauge(
+            $"actorcluster.{name}",
+            () => read().Where(one => one.Seconds is not null).Select(one => new Measurement<double>(one.Seconds!.Value, new KeyValuePair<string, object?>(tag, one.Name))),
+            "s", description);
+
     public void Dispose() => _meter.Dispose();
 
     private Histogram<double> Seconds(string name, string description, double[] bounds) =>

@@ -40,5 +40,7 @@ internal sealed class PostgresDialect : SqlDialect
 
     public override object List(IEnumerable<string> texts) => texts.ToArray();
 
+    public override string Rows(string parameter, string column) => $"(SELECT unnest(@{parameter}) AS {column})";
+
     public override string JsonElements(string parameter) => $"json_array_elements(CAST(@{parameter} AS json))";
 }

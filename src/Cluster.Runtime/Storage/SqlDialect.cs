@@ -52,6 +52,9 @@ internal abstract class SqlDialect
     /// <summary>Texts as one parameter.</summary>
     public abstract object List(IEnumerable<string> texts);
 
+    /// <summary>A subquery with a row for each text of a <see cref="List"/>.</summary>
+    public abstract string Rows(string parameter, string column);
+
     /// <summary>A table with a row for each element of a JSON array, in the column <c>value</c>.</summary>
     public abstract string JsonElements(string parameter);
 }

@@ -42,5 +42,7 @@ internal sealed class SqliteDialect : SqlDialect
 
     public override object List(IEnumerable<string> texts) => new JsonArray([.. texts.Select(text => (JsonNode)text)]).ToJsonString();
 
+    public override string Rows(string parameter, string column) => $"(SELECT value AS {column} FROM json_each(@{parameter}))";
+
     public override string JsonElements(string parameter) => $"json_each(@{parameter})";
 }

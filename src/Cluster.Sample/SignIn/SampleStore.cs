@@ -23,6 +23,8 @@ internal sealed class SampleStore(StoreAddress store)
 
     private readonly SemaphoreSlim _turn = new(1);
 
+    public StoreAddress Address => store;
+
     /// <summary>For reads that every request needs; through the node's pool.</summary>
     public StoreReader Reader { get; } = new(store, connectionsMax: 2);
 

@@ -1,12 +1,13 @@
+using ActorCluster.Gateway;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Users;
 using Akka.Hosting;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
-using Microsoft.AspNetCore.DataProtection.XmlEncryption;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace ActorCluster.Sample.SignIn;
@@ -16,6 +17,9 @@ internal static class SignInSetup
 {
     public const string Cookie = CookieAuthenticationDefaults.AuthenticationScheme;
 
+    /// <summary>Part of the format of the stored cookie keys.</summary>
+    public const string KeyPurpose = "actorcluster sample cookies v1";
+
     /// <param name="services">The server's.</param>
     /// <param name="configuration">With <c>SignIn</c>.</param>
     /// <exception cref="ClusterStartException">Settings cannot be.</exception>
@@ -24,11 +28,11 @@ internal static class SignInSetup
         var options = SignInOptions.From(configuration);
         services.AddSingleton(options);
         services.AddSingleton(provider => new SampleStore(provider.GetRequiredService<NodeState>().Store));
-        services.AddSingleton(provider => new SecretBox(provider.GetRequiredService<OptionsFeature>().Options.Secret));
+        services.AddSingleton(provider => new SecretBox(provider.GetRequiredService<OptionsFeature>().Options.Secret, KeyPurpose));
         services.AddSingleton<SessionTable>().AddSingleton<SessionCheck>().AddSingleton<SessionWatch>();
         services.AddHostedService(provider => provider.GetRequiredService<SessionWatch>());
         services.TryAddSingleton(TimeProvider.System);
-        services.AddSingleton<Accounts>().AddSingleton<AccountDesk>().AddSingleton<AccountRoutes>().AddSingleton<CookieKeys>();
+        services.AddSingleton<Accounts>().AddSingleton<AccountDesk>().AddSingleton<AccountRoutes>().AddSingleton<IUserDirectory, AccountDirectory>();
         services.AddSingleton<FirstAdminWatch>().AddSingleton<Throttle>().AddSingleton(new ProxySignIn(options.Proxy));
 
         var authentication = services.AddAuthentication(Cookie).AddCookie(cookie =>
@@ -75,9 +79,9 @@ internal static class SignInSetup
     private static void ShareCookies(IServiceCollection services)
     {
         services.AddDataProtection().SetApplicationName("ActorCluster.Sample"); // By default each folder that a server is started in has cookies of its own.
-        services.AddOptions<KeyManagementOptions>().Configure<CookieKeys>((keys, store) => (keys.XmlRepository, keys.XmlEncryptor) = (store, new NullXmlEncryptor())); // The store encrypts.
-        // It reads the keys at the start, when the database may not be there yet. The first cookie does as well.
-        if (services.FirstOrDefault(service => service.ServiceType == typeof(IHostedService) && service.ImplementationType?.Name == "DataProtectionHostedService") is { } early) services.Remove(early);
+        services.AddOptions<KeyManagementOptions>().Configure<SampleStore, SecretBox>((keys, store, box) =>
+            new KeyRepository(() => store.Address, "sample_key", new(box)).UseIn(keys));
+        KeyRepository.ReadOnFirstUse(services);
     }
 
     private static Task Refuse(RedirectContext<CookieAuthenticationOptions> context, int status)

@@ -59,6 +59,7 @@ internal sealed class TestStore : IDisposable
 
     private void Prepare()
     {
-        foreach (var statement in (string[])[.. JournalSchema.Statements(Address), .. RoomSchema.Statements(Address), .. FileStore.Statements(Address), .. PresenceStore.Statements(Address)]) Execute(statement);
+        foreach (var statement in (string[])[.. JournalSchema.Statements(Address), .. RoomSchema.Statements(Address), .. RoomSchema.ForApplications(Address),
+            .. FileStore.Statements(Address), .. PresenceStore.Statements(Address)]) Execute(statement);
     }
 }

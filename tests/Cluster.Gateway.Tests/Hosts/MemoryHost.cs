@@ -87,6 +87,15 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit) => Task.FromResult(cluster.IsStoreAway ? null : cluster.Lists.In(room, behind, limit));
 
+    public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) => throw new NotSupportedException("Tested on a real node.");
+
+    public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) => throw new NotSupportedException("Tested on a real node.");
+
+    public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
+        throw new NotSupportedException("Tested on a real node.");
+
+    public Task<bool> SetDisplayNameAsync(string user, string name) => throw new NotSupportedException("Tested on a real node.");
+
     public Task<bool> ReadUpToAsync(string room, string user, long seq)
     {
         if (!cluster.IsStoreAway) cluster.Lists.Read(user, room, seq);

@@ -38,6 +38,9 @@ internal sealed record NemesisOptions
     /// <summary>Runs <see cref="Nodes.StockServer"/> with this downing in place of the sample; null for the sample.</summary>
     public string? ExistingCluster { get; init; }
 
+    /// <summary>Whether the feed is checked. An earlier release does not know its settings.</summary>
+    public bool HasFeed => Before is null;
+
     /// <summary>Further arguments of each node.</summary>
     public IReadOnlyList<string> Settings { get; init; } = [];
 

@@ -50,6 +50,12 @@ internal sealed record NemesisReport
     /// <summary>Effects of a term that came after one of a later term.</summary>
     public long Overlapping { get; init; }
 
+    /// <summary>Events that the feed has delivered at least once.</summary>
+    public long FeedEvents { get; init; }
+
+    /// <summary>Further deliveries of those events.</summary>
+    public long FeedRepeats { get; init; }
+
     /// <summary>Messages and hands that the conference has acknowledged.</summary>
     public int InConference { get; init; }
 

@@ -29,6 +29,7 @@ internal sealed class NemesisRun : IAsyncDisposable
     private readonly List<long> _served = [];
     private readonly long _started = Stopwatch.GetTimestamp();
     private readonly EffectSink _sink;
+    private readonly FeedWitness _feed = new();
     private int _violations;
 
     private NemesisRun(NemesisOptions options, string folder, NemesisNetwork network, Arena arena, EffectSink sink) => (_options, _folder, _network, Arena, _sink) = (options, folder, network, arena, sink);
@@ -44,7 +45,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         foreach (var finding in report.Findings) await Console.Error.WriteLineAsync($"nemesis: {finding}");
         Console.WriteLine(options.Json
             ? NemesisJson.OneLine(report)
-            : string.Create(CultureInfo.InvariantCulture, $"{report.Faults} faults in {report.Seconds:0} s (seed {report.Seed}): {report.Acknowledged} of {report.Sent} messages acknowledged, {report.Lost} lost, {report.Duplicates} duplicates, {report.OutOfOrder} out of order, longest recovery {report.MaxRecoveryMs} ms, {report.Violations} violations."));
+            : string.Create(CultureInfo.InvariantCulture, $"{report.Faults} faults in {report.Seconds:0} s (seed {report.Seed}): {report.Acknowledged} of {report.Sent} messages acknowledged, {report.Lost} lost, {report.Duplicates} duplicates, {report.OutOfOrder} out of order, longest recovery {report.MaxRecoveryMs} ms, {report.FeedEvents} events in the feed, {report.Violations} violations."));
         return report.IsClean ? 0 : 1;
     }
 
@@ -52,6 +53,7 @@ internal sealed class NemesisRun : IAsyncDisposable
     {
         foreach (var node in Arena.Nodes.Append(Arena.OnCopy)) await node.DisposeAsync();
         await Arena.Store.DisposeAsync();
+        _feed.Dispose();
         await _sink.DisposeAsync();
     }
 
@@ -87,7 +89,7 @@ internal sealed class NemesisRun : IAsyncDisposable
 
         SampleNode NodeOf(int i)
         {
-            string[] more = [$"--Sample:Beacon={sink.Path}", .. options.Settings];
+            string[] more = [$"--Sample:Beacon={sink.Path}", .. options.HasFeed ? FeedWitness.Settings : [], .. options.Settings];
             if (options.ExistingCluster is null) return NodeAt(i, folder, network[i], clocks, more);
             var seeds = string.Join(',', Enumerable.Range(0, options.Nodes).Select(seed => network[seed].Link));
             return NodeAt(i, folder, network[i], clocks, [$"--{StockServer.Downing}={options.ExistingCluster}", $"--Stock:Seeds={seeds}", .. more], isStock: true);
@@ -223,6 +225,8 @@ internal sealed class NemesisRun : IAsyncDisposable
         await using (var admin = await Arena.Store.OpenAsync())
             if (!await crowd.ReachAsync(JournalReader.ReadHeads(admin), RecoveryMax)) Violate("Somebody was not delivered all there is at the end.");
         await crowd.DisposeAsync();
+        await using (var admin = await Arena.Store.OpenAsync())
+            foreach (var finding in _options.HasFeed ? await _feed.JudgeAsync(admin, ReadyMax) : []) Violate(finding);
         foreach (var node in Arena.Nodes.Reverse())
             if (await node.StopAsync() is var code && code != 0) Violate($"{node.Name} answered SIGTERM with {code?.ToString(CultureInfo.InvariantCulture) ?? "nothing"}.");
 
@@ -263,6 +267,8 @@ internal sealed class NemesisRun : IAsyncDisposable
             Terms = _sink.Order.Terms,
             Effects = _sink.Order.Effects,
             Overlapping = _sink.Order.Overlapping,
+            FeedEvents = _feed.Events,
+            FeedRepeats = _feed.Repeats,
         };
     }
 

@@ -1,3 +1,4 @@
+using ActorCluster.Gateway;
 using ActorCluster.Hosting;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Sample;
@@ -41,7 +42,7 @@ internal sealed class SignInServer : IAsyncDisposable
         var store = StoreLocation.Of(new StoreOptions { Postgres = builder.Configuration["Cluster:Store:Postgres"] ?? "", Sqlite = folder.At("cluster.db") });
         await StorePreparation.RunAsync(store, SampleStore.Migrations, waits: _ => { });
         builder.Services.AddSignIn(builder.Configuration);
-        builder.Services.AddSingleton(new SampleStore(store)).AddSingleton(new SecretBox(builder.Configuration["Cluster:Secret"]!));
+        builder.Services.AddSingleton(new SampleStore(store)).AddSingleton(new SecretBox(builder.Configuration["Cluster:Secret"]!, SignInSetup.KeyPurpose));
         builder.Services.AddSingleton<IClientSessions, NoConnections>();
         builder.Services.AddOperators();
         var app = builder.Build();

@@ -8,8 +8,11 @@ internal sealed record PresenceQuery(IReadOnlyCollection<string> Users) : Reques
 {
     private const int UsersMax = 500;
 
+    /// <summary>How many more names the caller gave, which nobody has.</summary>
+    public int Unknown { get; init; }
+
     public override Rejection? Validate(Caller caller) =>
-        caller.IsTrusted || Users.Count is >= 1 and <= UsersMax ? null : Rejection.Invalid("users", $"presence needs 1 to {UsersMax} users.");
+        caller.IsTrusted || Users.Count + Unknown is >= 1 and <= UsersMax ? null : Rejection.Invalid("users", $"presence needs 1 to {UsersMax} users.");
 
     public override async Task<Result<IReadOnlyList<PersonPresence>>> HandleAsync(RequestContext context) =>
         Result.Of(await context.Host.PresenceOfAsync(Users).ConfigureAwait(false));

@@ -15,13 +15,23 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
 
     public string Topic { get; init; } = "";
 
+    /// <summary>The application's name for what <see cref="Data"/> means; empty for none.</summary>
+    public string Type { get; init; } = "";
+
+    /// <summary>As <see cref="CustomData"/> keeps it.</summary>
+    public string Data { get; init; } = "";
+
     public override uint Mark => MarkOf("create");
 
-    public override int TextLength => Title.Length + Topic.Length;
+    public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
 
     public override CommandIntent? Intent => CommandIntent.Create;
 
-    public override Rejection? Validate(RoomKind kind) => Rejection.UnlessLine(Title, "title") ?? Rejection.UnlessLine(Topic, "topic");
+    public override string? Capability => Type.Length + Data.Length > 0 ? CustomData.Capability : null;
+
+    public override Rejection? Validate(RoomKind kind) =>
+        Rejection.UnlessLine(Title, "title") ?? Rejection.UnlessLine(Topic, "topic") ?? CustomData.Validate(Type, Data)
+        ?? (kind == RoomKind.Conference && Capability is not null ? Rejection.Invalid("data", "A conference has no type or data; its messages may.") : null);
 }
 
 /// <summary>The room exists, with its first member.</summary>
@@ -37,11 +47,17 @@ internal sealed record CreatedEvent(string User) : RoomEvent(User)
 
     public string Topic { get; init; } = "";
 
+    /// <summary>The application's name for what <see cref="Data"/> means; empty for none.</summary>
+    public string Type { get; init; } = "";
+
+    /// <summary>As <see cref="CustomData"/> keeps it.</summary>
+    public string Data { get; init; } = "";
+
     public override string Kind => "created";
 
-    public override int TextLength => Title.Length + Topic.Length;
+    public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Created };
+    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Created, Type = Type, DataText = Data };
 }
 
 internal sealed class CreateCodec : IRoomCodec
@@ -50,11 +66,27 @@ internal sealed class CreateCodec : IRoomCodec
     {
         codecs.Command<CreateCommand>(
             0, "Create",
-            create => new() { Attended = create.IsAttended, Title = create.Title, Topic = create.Topic },
-            wire => new(wire.User) { IsAttended = wire.Attended, Title = wire.Title, Topic = wire.Topic });
+            create => new() { Attended = create.IsAttended, Title = create.Title, Topic = create.Topic, Type = create.Type, Data = create.Data },
+            wire => new(wire.User) { IsAttended = wire.Attended, Title = wire.Title, Topic = wire.Topic, Type = wire.Type, Data = wire.Data });
         codecs.Event<CreatedEvent>(
             "room.created.v1",
-            created => new() { Attended = created.IsAttended, Owned = created.IsOwned, Title = created.Title, Topic = created.Topic },
-            wire => new(wire.User) { IsAttended = wire.Attended, IsOwned = wire.Owned, Title = wire.Title, Topic = wire.Topic });
+            created => new()
+            {
+                Attended = created.IsAttended,
+                Owned = created.IsOwned,
+                Title = created.Title,
+                Topic = created.Topic,
+                Type = created.Type,
+                Data = created.Data,
+            },
+            wire => new(wire.User)
+            {
+                IsAttended = wire.Attended,
+                IsOwned = wire.Owned,
+                Title = wire.Title,
+                Topic = wire.Topic,
+                Type = wire.Type,
+                Data = wire.Data,
+            });
     }
 }

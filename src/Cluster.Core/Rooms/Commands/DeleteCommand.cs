@@ -10,12 +10,13 @@ internal sealed record DeleteCommand(string User, long Of) : ChangeCommand(User,
     public override uint Mark => MarkOf("delete", number: Of);
 }
 
-/// <summary>A message's text, reactions and files are gone.</summary>
+/// <summary>A message's text, data, reactions and files are gone.</summary>
 internal sealed record DeletedEvent(string User, long Of) : ChangedEvent(User, Of)
 {
     public override string Kind => "deleted";
 
-    public override SaidEvent Apply(SaidEvent message, long seq) => message with { Text = "", IsDeleted = true, Reactions = [], Files = [] };
+    public override SaidEvent Apply(SaidEvent message, long seq) =>
+        message with { Text = "", Type = "", Data = "", IsDeleted = true, Reactions = [], Files = [] };
 
     public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Deleted, Of = Of };
 }

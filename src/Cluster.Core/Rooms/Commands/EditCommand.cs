@@ -7,13 +7,19 @@ namespace ActorCluster.Rooms;
 /// <summary>Replaces the text of the user's own message.</summary>
 internal sealed record EditCommand(string User, long Of, string Text) : ChangeCommand(User, Of)
 {
-    public override uint Mark => MarkOf("edit", Text, number: Of);
+    /// <summary>Replaces the message's data; empty keeps it.</summary>
+    public string Data { get; init; } = "";
 
-    public override int TextLength => Text.Length;
+    public override uint Mark => MarkOf("edit", Text, Data, Of);
+
+    public override string? Capability => Data.Length > 0 ? CustomData.Capability : null;
+
+    public override int TextLength => Text.Length + Data.Length;
 
     public override CommandIntent? Intent => CommandIntent.Speak;
 
-    public override Rejection? Validate(RoomKind kind) => base.Validate(kind) ?? Rejection.UnlessText(Text, "text");
+    public override Rejection? Validate(RoomKind kind) =>
+        base.Validate(kind) ?? Rejection.UnlessText(Text, "text") ?? CustomData.Validate("", Data);
 }
 
 /// <summary>A message has another text.</summary>
@@ -22,24 +28,37 @@ internal sealed record EditCommand(string User, long Of, string Text) : ChangeCo
 /// <param name="Text">Null if another change followed: the journal keeps a text in one row only, so that it can be deleted.</param>
 internal sealed record EditedEvent(string User, long Of, string? Text) : ChangedEvent(User, Of)
 {
+    /// <summary>The message's data from here on; empty if it has none, or if <see cref="Text"/> is null.</summary>
+    public string Data { get; init; } = "";
+
     public override string Kind => "edited";
 
-    public override int TextLength => Text?.Length ?? 0;
+    public override int TextLength => (Text?.Length ?? 0) + Data.Length;
+
+    public EditedEvent WithoutContent() => this with { Text = null, Data = "" };
+
+    /// <summary>With the content that a stored message has from this event, whose sequence number is given.</summary>
+    public EditedEvent WithContentOf(RoomEvent? message, long seq) =>
+        message is SaidEvent { IsDeleted: false } said && said.EditedBy == seq ? this with { Text = said.Text, Data = said.Data } : this;
 
     public override SaidEvent Apply(SaidEvent message, long seq) =>
-        Text is null || message.IsDeleted || message.EditedBy > seq ? message : message with { Text = Text, EditedBy = seq };
+        Text is null || message.IsDeleted || message.EditedBy > seq ? message : message with { Text = Text, Data = Data, EditedBy = seq };
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Edited, Of = Of, Text = Text ?? "" };
+    public override RoomEntry Describe(RoomEntry entry) =>
+        entry with { Kind = RoomEntryKind.Edited, Of = Of, Text = Text ?? "", DataText = Data };
 }
 
 internal sealed class EditCodec : IRoomCodec
 {
     public void Register(RoomCodecs codecs)
     {
-        codecs.Command<EditCommand>(7, "Edit", edit => new() { Of = edit.Of, Text = edit.Text }, wire => new(wire.User, wire.Of, wire.Text));
+        codecs.Command<EditCommand>(
+            7, "Edit",
+            edit => new() { Of = edit.Of, Text = edit.Text, Data = edit.Data },
+            wire => new(wire.User, wire.Of, wire.Text) { Data = wire.Data });
         codecs.Event<EditedEvent>(
             "room.edited.v1",
-            edited => edited.Text is null ? new() { Of = edited.Of } : new() { Of = edited.Of, Text = edited.Text },
-            wire => new(wire.User, wire.Of, wire.HasText ? wire.Text : null));
+            edited => edited.Text is null ? new() { Of = edited.Of } : new() { Of = edited.Of, Text = edited.Text, Data = edited.Data },
+            wire => new(wire.User, wire.Of, wire.HasText ? wire.Text : null) { Data = wire.Data });
     }
 }

@@ -4,7 +4,7 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Appends a message. The user must be a member.</summary>
+/// <summary>Appends a message. The user must be a member, or empty for a system message.</summary>
 internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
 {
     /// <summary>The sequence number of the message that it answers; 0 for none.</summary>
@@ -16,14 +16,29 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     /// <summary>Those of the files that the user may attach. The room's actor looks them up.</summary>
     public IReadOnlyList<RoomFile> Found { get; init; } = [];
 
-    public override uint Mark => MarkOf("say", Text, string.Concat(Files), Reply);
+    /// <summary>The application's name for what <see cref="Data"/> means; empty for none.</summary>
+    public string Type { get; init; } = "";
 
-    public override int TextLength => Text.Length + (Files.Count == 0 ? 0 : Files.Sum(id => id.Length));
+    /// <summary>As <see cref="CustomData"/> keeps it.</summary>
+    public string Data { get; init; } = "";
+
+    public bool IsSystem => User.Length == 0;
+
+    public override uint Mark => MarkOf("say", Text, HasData ? $"{string.Concat(Files)}\n{Type}\n{Data}" : string.Concat(Files), Reply);
+
+    public override string? Capability => HasData || IsSystem ? CustomData.Capability : null;
+
+    public override int TextLength => Text.Length + Type.Length + Data.Length + (Files.Count == 0 ? 0 : Files.Sum(id => id.Length));
 
     public override CommandIntent? Intent => CommandIntent.Speak;
 
+    private bool HasData => Type.Length + Data.Length > 0;
+
     public override Rejection? Validate(RoomKind kind) =>
-        Rejection.UnlessText(Text, "text") ?? (Files.Count == 0 ? null : ValidateFiles(kind));
+        Rejection.UnlessText(Text, "text") ?? CustomData.Validate(Type, Data) ?? (Files.Count == 0 ? null : ValidateFiles(kind));
+
+    /// <summary>The message, once the room has accepted it.</summary>
+    public SaidEvent ToEvent() => new(User, Text) { Reply = Reply, Files = Found, Type = Type, Data = Data };
 
     private Rejection? ValidateFiles(RoomKind kind)
     {
@@ -51,13 +66,31 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
     /// <summary>In the order in which the sender gave them.</summary>
     public IReadOnlyList<RoomFile> Files { get; init; } = [];
 
+    /// <summary>The application's name for what <see cref="Data"/> means; empty for none.</summary>
+    public string Type { get; init; } = "";
+
+    /// <summary>As <see cref="CustomData"/> keeps it.</summary>
+    public string Data { get; init; } = "";
+
     public override string Kind => "message";
 
     public override int TextLength =>
-        Text.Length + (Files.Count == 0 ? 0 : Files.Sum(file => file.Id.Length + file.Name.Length + file.Type.Length));
+        Text.Length + Type.Length + Data.Length + (Files.Count == 0 ? 0 : Files.Sum(file => file.Id.Length + file.Name.Length + file.Type.Length));
 
-    public override RoomEntry Describe(RoomEntry entry) =>
-        entry with { Kind = RoomEntryKind.Said, Text = Text, Of = Reply, IsOff = IsDeleted };
+    public override RoomEntry Describe(RoomEntry entry) => entry with
+    {
+        Kind = RoomEntryKind.Said,
+        Text = Text,
+        Of = Reply,
+        IsOff = IsDeleted,
+        IsEdited = EditedBy > 0 && !IsDeleted,
+        Type = Type,
+        DataText = Data,
+        Files = Files.Count == 0 ? entry.Files : new ValueList<MessageFile>([.. Files.Select(MessageFile.Of)]),
+        Reactions = Reactions.Count == 0
+            ? entry.Reactions
+            : new ValueList<MessageReaction>([.. Reactions.Select(r => new MessageReaction(r.Emoji, new ValueList<string>(r.Users)))]),
+    };
 }
 
 internal sealed class SayCodec : IRoomCodec
@@ -66,14 +99,20 @@ internal sealed class SayCodec : IRoomCodec
     {
         codecs.Command<SayCommand>(
             3, "Say",
-            say => new() { Text = say.Text, Of = say.Reply, Files = { say.Files } },
-            wire => new(wire.User, wire.Text) { Reply = wire.Of, Files = wire.Files.Count == 0 ? [] : [.. wire.Files] });
+            say => new() { Text = say.Text, Of = say.Reply, Files = { say.Files }, Type = say.Type, Data = say.Data },
+            wire => new(wire.User, wire.Text)
+            {
+                Reply = wire.Of,
+                Files = wire.Files.Count == 0 ? [] : [.. wire.Files],
+                Type = wire.Type,
+                Data = wire.Data,
+            });
         codecs.Event<SaidEvent>(RoomWire.Message, Write, Read);
     }
 
     private static Wire.RoomEvent Write(SaidEvent said)
     {
-        var wire = new Wire.RoomEvent { Of = said.Reply, EditedBy = said.EditedBy, Deleted = said.IsDeleted };
+        var wire = new Wire.RoomEvent { Of = said.Reply, EditedBy = said.EditedBy, Deleted = said.IsDeleted, Type = said.Type, Data = said.Data };
         if (said.Text.Length > 0) wire.Text = said.Text;
         foreach (var (emoji, users) in said.Reactions)
             wire.Reactions.Add(new Wire.RoomEvent.Types.Reaction { Emoji = emoji, Users = { users } });
@@ -87,6 +126,8 @@ internal sealed class SayCodec : IRoomCodec
         Reply = wire.Of,
         EditedBy = wire.EditedBy,
         IsDeleted = wire.Deleted,
+        Type = wire.Type,
+        Data = wire.Data,
         Reactions = wire.Reactions.Count == 0 ? [] : [.. wire.Reactions.Select(r => new Reaction(r.Emoji, [.. r.Users]))],
         Files = wire.Files.Count == 0 ? [] : [.. wire.Files.Select(f => new RoomFile(f.Id, f.Name, f.Type, f.Bytes))],
     };

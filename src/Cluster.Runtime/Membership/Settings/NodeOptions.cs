@@ -14,8 +14,14 @@ public sealed class NodeOptions
     /// <summary><c>host:port</c> at which other nodes reach this one; port 0 takes a free one.</summary>
     public string Link { get; set; } = "127.0.0.1:0";
 
-    /// <summary>The URL at which clients reach this node. If it is empty, clients are told only about other nodes.</summary>
+    /// <summary>
+    /// The URL at which clients reach this node. If it is empty, a node with a gateway takes the first address that its web server
+    /// listens on (<c>urls</c>), and names the other nodes only to clients that came by that address.
+    /// </summary>
     public string Clients { get; set; } = "";
+
+    /// <summary><see cref="Clients"/> was not configured, so it may be an address behind a proxy.</summary>
+    internal bool IsClientsDerived { get; set; }
 
     /// <summary>The node's mode, until an operator changes it.</summary>
     public NodeMode Mode { get; set; }

@@ -1,18 +1,20 @@
 using System.Security.Cryptography;
 using System.Text;
+using ActorCluster.Common;
 
-namespace ActorCluster.Sample.SignIn;
+namespace ActorCluster.Gateway;
 
 /// <summary>Keeps texts from those who read the database, or a backup of it, and do not know <c>Cluster:Secret</c>.</summary>
 /// <param name="secrets">One, or two while it is being rotated, separated by a comma: the first closes, all open.</param>
-internal sealed class SecretBox(string secrets)
+/// <param name="purpose">The salt of the keys. It is part of the stored format.</param>
+internal sealed class SecretBox(string secrets, string purpose)
 {
     private const int Rounds = 200_000; // Whoever reads the database may guess at a short secret.
     private const int NonceBytes = 12;
     private const int TagBytes = 16;
 
     /// <summary>Takes a tenth of a second a secret, so not before it is needed.</summary>
-    private readonly Lazy<byte[][]> _keys = new(() => [.. secrets.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(KeyOf)]);
+    private readonly Lazy<byte[][]> _keys = new(() => [.. CommaList.Split(secrets).Select(secret => KeyOf(secret, purpose))]);
 
     public string Close(string text)
     {
@@ -42,5 +44,6 @@ internal sealed class SecretBox(string secrets)
         return null;
     }
 
-    private static byte[] KeyOf(string secret) => Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(secret), "actorcluster sample cookies v1"u8.ToArray(), Rounds, HashAlgorithmName.SHA256, 32);
+    private static byte[] KeyOf(string secret, string purpose) =>
+        Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(secret), Encoding.UTF8.GetBytes(purpose), Rounds, HashAlgorithmName.SHA256, 32);
 }

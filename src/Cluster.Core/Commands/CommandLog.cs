@@ -1,0 +1,12 @@
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Commands;
+
+internal static partial class CommandLog
+{
+    [LoggerMessage(2301, LogLevel.Error, "A message filter failed, so the message was rejected. Further failures are logged every 10 s.")]
+    public static partial void FilterFailed(this ILogger log, Exception cause);
+
+    [LoggerMessage(2302, LogLevel.Error, "The user directory failed, so the client must retry. Further failures are logged every 10 s.")]
+    public static partial void DirectoryFailed(this ILogger log, Exception cause);
+}

@@ -1,0 +1,90 @@
+using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Commands;
+
+/// <summary>Runs the application's filters in front of the rooms. Thread-safe.</summary>
+internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout, ILogger<IMessageFilter> log)
+{
+    public const string Failed = "FilterFailed";
+
+    private static readonly Rejection s_failed = new(Failed, "The message could not be checked, so it was not sent. Try again later.");
+
+    private readonly ApplicationCalls _calls = new(services, timeout);
+    private readonly CallOrder<(string User, string Room)> _order = new();
+
+    /// <summary>Whether the application has registered any.</summary>
+    public bool IsUsed { get; } = services.GetService<IServiceProviderIsService>()?.IsService(typeof(IMessageFilter)) ?? true;
+
+    /// <summary>Filters of several commands run at once, but a user's commands reach a room in the order of these calls.</summary>
+    public async Task<Result<RoomReply>> HandleAsync(RoomRequest request, RequestContext context)
+    {
+        Task<Result<RoomReply>> reply;
+        using (var turn = _order.Enter((context.Caller.User, request.Room!)))
+        {
+            var (command, rejection) = await FilterAsync(request.Room!, request.Command, context.Caller).ConfigureAwait(false);
+            await turn.Ready.ConfigureAwait(false);
+            reply = rejection is null ? (request with { Command = command }).HandleAsync(context) : RejectAsync(request, context, rejection);
+        }
+        return await reply.ConfigureAwait(false);
+    }
+
+    private static async Task<Result<RoomReply>> RejectAsync(RoomRequest request, RequestContext context, Rejection rejection)
+    {
+        if (rejection.RetryAfterMs is not null) return rejection;
+        var stand = new FilteredCommand(request.Command.User) { MarkAsSent = request.Command.Fingerprint };
+        var result = await (request with { Command = stand }).HandleAsync(context).ConfigureAwait(false);
+        return result is { Rejection.Code: RoomRequest.NotSupported } or { Value.Refusal: RoomRefusal.Filtered } ? rejection : result;
+    }
+
+    private static OutgoingMessage? MessageOf(string room, RoomCommand command) => command switch
+    {
+        SayCommand say => new(room, say.User, say.Text) { Type = say.Type, Data = CustomData.ValueOf(say.Data), Files = say.Files.Count },
+        EditCommand edit => new(room, edit.User, edit.Text) { EditOf = edit.Of, Data = CustomData.ValueOf(edit.Data) },
+        _ => null,
+    };
+
+    private static RoomCommand Rewritten(RoomCommand command, OutgoingMessage message) => command is SayCommand say
+        ? say with { Text = message.Text, Data = CustomData.TextOf(message.Data), MarkAsSent = command.Fingerprint }
+        : (EditCommand)command with { Text = message.Text, Data = CustomData.TextOf(message.Data), MarkAsSent = command.Fingerprint };
+
+    private static async Task<Result<OutgoingMessage>> RunAsync(IServiceProvider scope, OutgoingMessage message, CancellationToken cancel)
+    {
+        foreach (var filter in scope.GetServices<IMessageFilter>())
+        {
+            var result = await filter.FilterAsync(message, cancel).ConfigureAwait(false);
+            if (result.Reason is { } reason) return new Rejection(nameof(RoomRefusal.Filtered), reason);
+            if (result.Text is { } text) message = message with { Text = text, Data = result.Data ?? message.Data };
+        }
+        return Result.Of(message);
+    }
+
+    private async Task<Result<RoomCommand>> FilterAsync(string room, RoomCommand command, Caller caller)
+    {
+        if (MessageOf(room, command) is not { } message) return Result.Of(command);
+        var sent = message with { Principal = caller.Principal };
+        try
+        {
+            var (passed, rejection) = await _calls.RunAsync((scope, cancel) => RunAsync(scope, sent, cancel)).ConfigureAwait(false);
+            if (rejection is not null) return rejection;
+            if (ReferenceEquals(passed, sent)) return Result.Of(command);
+            var rewritten = Rewritten(command, passed);
+            if (passed.Text.Length > ChatRoom.TextCharactersMax) return Rejections.Of(RoomRefusal.TextTooLong, room);
+            return rewritten.Validate(RoomKey.KindOf(room)) is { } invalid
+                ? throw new InvalidOperationException($"The rewritten message is invalid: {invalid.Message}")
+                : Result.Of(rewritten);
+        }
+        catch (ApplicationBusyException)
+        {
+            return new Rejection(nameof(HostFailure.Busy), "Too many messages are being checked; ask again.") { RetryAfterMs = 1_000 };
+        }
+        catch (Exception cause)
+        {
+            if (_calls.IsTimeToReport()) log.FilterFailed(cause);
+            return s_failed;
+        }
+    }
+}

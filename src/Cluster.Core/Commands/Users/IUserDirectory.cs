@@ -1,0 +1,37 @@
+using System.Security.Claims;
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Users;
+
+/// <summary>
+/// Your application's users. Register it as a singleton or scoped service. The gateway and the HTTP API then resolve every user
+/// name that a client sends, and reject those that nobody has. Your own calls of <see cref="IChatRooms"/> are not checked.
+/// </summary>
+/// <remarks>If a call throws, or takes longer than <c>Cluster:Limits:DirectoryTimeout</c>, the client is told to retry.</remarks>
+public interface IUserDirectory
+{
+    /// <summary>Finds the user whom the caller means.</summary>
+    /// <param name="caller">The signed-in user, for directories that hide some users from others.</param>
+    /// <param name="name">A user id, or whatever else your sign-in accepts for one, such as another spelling or an address.</param>
+    /// <param name="cancel">Cancelled when the time limit has passed.</param>
+    /// <returns>The id with which that user signs in; null if there is no such user.</returns>
+    ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel);
+
+    /// <summary>
+    /// Describes up to 1,000 users by their ids, and leaves out those that it does not know. These are shown with the display name
+    /// of their last sign-in. Implement it also to save one call of <see cref="ResolveAsync"/> for each user of a list.
+    /// </summary>
+    ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(ClaimsPrincipal caller, IReadOnlyList<string> ids, CancellationToken cancel) => new([]);
+
+    /// <summary>Returns up to <paramref name="limit"/> users that match what the caller has typed. By default it finds none.</summary>
+    ValueTask<IReadOnlyList<UserProfile>> SearchAsync(ClaimsPrincipal caller, string text, int limit, CancellationToken cancel) => new([]);
+}
+
+/// <summary>How a user is shown to others.</summary>
+/// <param name="Id">The id with which the user signs in.</param>
+/// <param name="DisplayName">Shown as text, and cut after 100 characters.</param>
+public sealed record UserProfile(string Id, string DisplayName)
+{
+    /// <summary>The address of a picture, at most 1,000 characters; empty for none.</summary>
+    public string AvatarUrl { get; init; } = "";
+}

@@ -1,0 +1,37 @@
+using ActorCluster.ChatRooms;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Rooms.SetDataCodec>]
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Replaces the room's type and data.</summary>
+internal sealed record SetDataCommand(string User, string Type, string Data) : RoomCommand(User)
+{
+    public override uint Mark => MarkOf("data", Data, Type);
+
+    public override int TextLength => Type.Length + Data.Length;
+
+    public override bool IsRateLimited => true;
+
+    public override Rejection? Validate(RoomKind kind) => CustomData.Validate(Type, Data);
+}
+
+/// <summary>The room has this type and data from here on.</summary>
+internal sealed record DataSetEvent(string User, string Type, string Data) : RoomEvent(User)
+{
+    public override string Kind => "data";
+
+    public override int TextLength => Type.Length + Data.Length;
+
+    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.DataSet, Type = Type, DataText = Data };
+}
+
+internal sealed class SetDataCodec : IRoomCodec
+{
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<SetDataCommand>(
+            11, "SetData", set => new() { Type = set.Type, Data = set.Data }, wire => new(wire.User, wire.Type, wire.Data), CustomData.Capability);
+        codecs.Event<DataSetEvent>("room.data.v1", set => new() { Type = set.Type, Data = set.Data }, wire => new(wire.User, wire.Type, wire.Data));
+    }
+}

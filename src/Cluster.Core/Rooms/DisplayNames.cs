@@ -1,0 +1,45 @@
+using System.Data.Common;
+using System.Text;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>The display names with which users signed in last. Thread-safe.</summary>
+internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
+{
+    private const int CharactersMax = 100;
+
+    private readonly string _table = store.Table(RoomSchema.DisplayNames);
+
+    /// <summary>A name as it is shown: one line of at most 100 characters.</summary>
+    public static string Clean(string name)
+    {
+        var line = name.EnumerateRunes().Select(rune => Rune.IsControl(rune) ? new Rune(' ') : rune).Take(CharactersMax);
+        return string.Concat(line).Trim();
+    }
+
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public Task<List<(string User, string Name)>> OfAsync(IEnumerable<string> users) => reader.ReadAsync(
+        new StoreStatement($"SELECT user_name, display_name FROM {_table} WHERE {store.Sql.Among("user_name", "users")}", ("users", store.Sql.List(users))),
+        row => (row.GetString(0), row.GetString(1)));
+
+    /// <summary>The members of a room who joined before an event and have not read it, each with a display name or the empty text.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public Task<List<(string User, string Name)>> YetToReadAsync(string room, long seq) => reader.ReadAsync(
+        new StoreStatement(
+            $"""
+            SELECT m.user_name, coalesce(n.display_name, '')
+            FROM {store.Table(RoomSchema.Members)} m LEFT JOIN {_table} n ON n.user_name = m.user_name
+            WHERE m.room = @room AND m.since > 0 AND m.read_to < @seq
+            """,
+            ("room", RoomJournal.IdOf(room)), ("seq", seq)),
+        row => (row.GetString(0), row.GetString(1)));
+
+    public StoreStatement Set(string user, string name) => new(
+        $"""
+        INSERT INTO {_table}(user_name, display_name) VALUES(@user, @name)
+        ON CONFLICT (user_name) DO UPDATE SET display_name = excluded.display_name
+        WHERE {RoomSchema.DisplayNames}.display_name <> excluded.display_name
+        """,
+        ("user", user), ("name", name));
+}

@@ -1,0 +1,75 @@
+using System.Data.Common;
+using ActorCluster.ChatRooms;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Describes and lists chat rooms from the database, without waking them. Thread-safe.</summary>
+internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
+{
+    private static readonly string[] s_prefixes = ["room/", "private/", "direct/"];
+
+    private readonly string _journal = store.Table(JournalSchema.Journal);
+
+    /// <summary>The room, or nothing if it does not exist.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<List<RoomInfo>> FindAsync(string room) => await DescribeAsync([RoomJournal.IdOf(room)]).ConfigureAwait(false);
+
+    /// <summary>The rooms after a key, in the database's sort order.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<List<RoomInfo>> ListAsync(string after, int limit)
+    {
+        var rooms = new List<string>();
+        for (var last = after.Length == 0 ? "" : RoomJournal.IdOf(after); rooms.Count < limit;)
+        {
+            var ids = await IdsAsync(last, limit).ConfigureAwait(false);
+            rooms.AddRange(ids.Where(IsChatRoom));
+            if (ids.Count < limit) break;
+            last = ids[^1];
+        }
+        return await DescribeAsync([.. rooms.Take(limit)]).ConfigureAwait(false);
+    }
+
+    private static bool IsChatRoom(string id) =>
+        s_prefixes.Any(prefix => id.StartsWith(prefix, StringComparison.Ordinal)) && !id.StartsWith(RoomJournal.ProbePrefix, StringComparison.Ordinal);
+
+    /// <summary>Steps through the index, so long histories cost nothing. The application's own persistent actors are among them.</summary>
+    private Task<List<string>> IdsAsync(string after, int limit) => reader.ReadAsync(
+        new StoreStatement(
+            $"""
+            WITH RECURSIVE ids(id, number) AS (
+                SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > @after), 1
+                UNION ALL
+                SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > id), number + 1
+                FROM ids WHERE id IS NOT NULL AND number < @limit)
+            SELECT id FROM ids WHERE id IS NOT NULL ORDER BY number
+            """,
+            ("after", after), ("limit", limit)),
+        row => row.GetString(0));
+
+    private async Task<List<RoomInfo>> DescribeAsync(List<string> ids)
+    {
+        var statement = new StoreStatement(
+            $"""
+            SELECT r.id, coalesce(t.title, ''), coalesce(t.topic, ''), coalesce(d.type, ''), coalesce(d.data, ''),
+                (SELECT count(*) FROM {store.Table(RoomSchema.Members)} WHERE room = r.id AND since > 0),
+                (SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = r.id)
+            FROM {store.Sql.Rows("ids", "id")} r
+            LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = r.id
+            LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = r.id
+            ORDER BY r.id
+            """,
+            ("ids", store.Sql.List(ids)));
+        var rooms = await reader.ReadAsync(statement, row => new RoomInfo(RoomJournal.RoomOf(row.GetString(0)))
+        {
+            Title = row.GetString(1),
+            Topic = row.GetString(2),
+            Type = row.GetString(3),
+            DataText = row.GetString(4),
+            Members = (int)row.GetInt64(5),
+            Head = row.IsDBNull(6) ? 0 : row.GetInt64(6),
+        }).ConfigureAwait(false);
+        return rooms.FindAll(room => room.Head > 0);
+    }
+}

@@ -1,0 +1,52 @@
+using ActorCluster.Feed;
+using Akka.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>Adds code that runs after events are committed.</summary>
+public static class FeedExtensions
+{
+    /// <summary>Delivers every committed event to <typeparamref name="T"/>, on one of the nodes that make this call.</summary>
+    /// <typeparam name="T">The handler; its constructor gets services of the application.</typeparam>
+    /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
+    /// <param name="name">
+    /// The key of its stored cursor: 1 to 59 letters, digits, '-', '_' or '.'. A handler with a new name has a new cursor.
+    /// </param>
+    /// <param name="configure">Changes its options.</param>
+    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
+    /// <exception cref="ClusterStartException">The name is invalid or already in use, or an option is out of range.</exception>
+    public static AkkaConfigurationBuilder WithFeedHandler<T>(this AkkaConfigurationBuilder akka, string name, Action<FeedOptions>? configure = null)
+        where T : class, IFeedHandler
+    {
+        FeedOf(akka).Add(new FeedSetup(name.ToLowerInvariant(), OptionsOf(configure), FactoryOf<T>()));
+        return akka;
+    }
+
+    /// <summary>Tells <typeparamref name="T"/> of each user who was mentioned or written to while offline. It needs <c>WithPresence</c>.</summary>
+    /// <inheritdoc cref="WithFeedHandler" path="/*[not(self::summary)]" />
+    public static AkkaConfigurationBuilder WithMissedMessageHandler<T>(
+        this AkkaConfigurationBuilder akka, string name, Action<FeedOptions>? configure = null)
+        where T : class, IMissedMessageHandler
+    {
+        FeedOf(akka).AddMissed(name.ToLowerInvariant(), OptionsOf(configure), FactoryOf<T>());
+        return akka;
+    }
+
+    private static FeedFeature FeedOf(AkkaConfigurationBuilder akka) => CoreFeatures.Of(akka).Get<FeedFeature>();
+
+    private static FeedOptions OptionsOf(Action<FeedOptions>? configure)
+    {
+        var options = new FeedOptions();
+        configure?.Invoke(options);
+        return options;
+    }
+
+    /// <summary>A type that is registered as a service has the lifetime that the application gave it.</summary>
+    private static Func<IServiceProvider, T> FactoryOf<T>()
+        where T : class
+    {
+        var create = new Lazy<ObjectFactory<T>>(() => ActivatorUtilities.CreateFactory<T>([]));
+        return scope => scope.GetService<T>() ?? create.Value(scope, null);
+    }
+}

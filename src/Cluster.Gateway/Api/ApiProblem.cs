@@ -1,0 +1,56 @@
+using System.Globalization;
+using ActorCluster.Rooms;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.WebUtilities;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Ends a request of the HTTP API with problem details (RFC 9457).</summary>
+/// <param name="rejection">Its code is that of the client protocol.</param>
+internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Message)
+{
+    public ApiProblem(string code, string message)
+        : this(new Rejection(code, message))
+    {
+    }
+
+    private int Status => rejection.Code switch
+    {
+        Rejection.BadCommand or "BadRoomName" or "DataTooDeep" or "TextTooLong" => 400,
+        "NoUser" or "Expired" => 401,
+        "ForeignOrigin" or "NotInRoom" or "NotAllowed" or "NotInvited" or "Removed" or "NotHost" or "Locked" => 403,
+        "NoSuchMessage" or "NoSuchFile" or "NobodyThere" or "UnknownUser" or "NotFound" => 404,
+        "DataTooLarge" or "BodyTooLarge" => 413,
+        "NotJson" => 415,
+        "Filtered" or "IdUsed" => 422,
+        "Busy" => 429,
+        "Faulted" => 500,
+        "NotHosted" => 501,
+        "Unavailable" or "StoreUnavailable" or "Timeout" or "NotSupported" or "FilterFailed" or "Full" => 503,
+        _ => 409,
+    };
+
+    public static ApiProblem Invalid(string message) => new(Rejection.BadCommand, message);
+
+    public static ApiProblem Of(HostException failure) => failure.Kind == HostFailure.IdUsed
+        ? new("IdUsed", "This Idempotency-Key was used for another request to this room. Give each request its own.")
+        : new(new Rejection(failure.Kind.ToString(), failure.Message) { RetryAfterMs = failure.IsRetryable ? 1_000 : null });
+
+    public static ApiProblem Later(string code, string message) => new(new Rejection(code, message) { RetryAfterMs = 1_000 });
+
+    public async Task WriteAsync(HttpResponse response)
+    {
+        response.StatusCode = Status;
+        response.ContentType = "application/problem+json";
+        if (Status == StatusCodes.Status401Unauthorized) response.Headers.WWWAuthenticate = "Bearer";
+        if (rejection.RetryAfterMs is { } ms) response.Headers.RetryAfter = ((ms + 999) / 1_000).ToString(CultureInfo.InvariantCulture);
+        await response.Body.WriteAsync(ServerFrames.Write(w =>
+        {
+            w.WriteString("title", ReasonPhrases.GetReasonPhrase(Status));
+            w.WriteNumber("status", Status);
+            w.WriteString("detail", rejection.Message);
+            w.WriteString("code", rejection.Code);
+            w.WriteBoolean("retry", rejection.RetryAfterMs is not null);
+        })).ConfigureAwait(false);
+    }
+}

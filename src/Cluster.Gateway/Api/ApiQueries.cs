@@ -1,0 +1,144 @@
+using System.Buffers.Text;
+using System.Text;
+using System.Text.Json;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>The routes of the HTTP API that read. A page that is not the last has <c>next</c>, to be sent back as <c>cursor</c>.</summary>
+internal static class ApiQueries
+{
+    private const int DefaultLimit = 50;
+
+    public static async Task OwnRoomsAsync(ApiCall call)
+    {
+        var (cursor, limit) = (call.Input.Cursor, LimitOf(call));
+        if (Rejections.UnlessLimit(limit, GatewayLimits.ListMax, "A list of rooms") is { } invalid) throw new ApiProblem(invalid);
+        var own = await call.AskAsync(new OwnRoomsRequest()).ConfigureAwait(false);
+        // By key, because the order of activity changes between two pages.
+        var rest = own.Where(room => string.CompareOrdinal(room.Room, cursor) > 0).OrderBy(room => room.Room, StringComparer.Ordinal).ToList();
+        var page = rest.Take((int)limit).ToList();
+        await call.ReplyAsync(w =>
+        {
+            RoomFrames.WriteOwn(w, page, call.Caller.User);
+            if (page.Count < rest.Count) WriteNext(w, page[^1].Room);
+        }).ConfigureAwait(false);
+    }
+
+    public static async Task AllRoomsAsync(ApiCall call)
+    {
+        var rooms = await call.AskAsync(new AllRoomsRequest(call.Input.Cursor, LimitOf(call))).ConfigureAwait(false);
+        await call.ReplyAsync(w =>
+        {
+            w.WriteStartArray("rooms");
+            foreach (var room in rooms)
+            {
+                w.WriteStartObject();
+                WriteAnyAddress(w, room.Room);
+                RoomFrames.WriteInfo(w, room);
+                w.WriteEndObject();
+            }
+            w.WriteEndArray();
+            if (rooms.Count == LimitOf(call)) WriteNext(w, rooms[^1].Room);
+        }).ConfigureAwait(false);
+    }
+
+    public static async Task RoomAsync(ApiCall call)
+    {
+        var room = await call.RoomAsync().ConfigureAwait(false);
+        if (ConferenceKey.Is(room))
+        {
+            var (state, head) = await call.AskAsync(new ConferenceStateRequest(room)).ConfigureAwait(false);
+            await call.ReplyAsync(w => ConferenceFrames.WriteState(w, state, head)).ConfigureAwait(false);
+            return;
+        }
+        var info = await call.AskAsync(new RoomInfoRequest(room)).ConfigureAwait(false);
+        await call.ReplyAsync(w => RoomFrames.WriteInfo(w, info ?? new RoomInfo(room))).ConfigureAwait(false);
+    }
+
+    public static async Task MembersAsync(ApiCall call)
+    {
+        var members = await call.AskAsync(new MembersRequest(await call.RoomAsync().ConfigureAwait(false), call.Input.Cursor, LimitOf(call))).ConfigureAwait(false);
+        await call.ReplyAsync(w =>
+        {
+            RoomFrames.WriteMembers(w, members);
+            if (members.Count == LimitOf(call)) WriteNext(w, members[^1].User);
+        }).ConfigureAwait(false);
+    }
+
+    /// <summary>From the newest event backwards, or with <c>after</c> forwards. The cursor keeps the direction.</summary>
+    public static async Task HistoryAsync(ApiCall call)
+    {
+        var (from, isBackwards) = call.Input.Cursor switch
+        {
+            ['>', .. var after] => (ApiInput.NumberOf("cursor", after), false),
+            { Length: > 0 } before => (ApiInput.NumberOf("cursor", before), true),
+            _ => call.Input.Number("after") is { } after ? (after, false) : (long.MaxValue, true),
+        };
+        var page = await call.AskAsync(new HistoryRequest(await call.RoomAsync().ConfigureAwait(false), from, isBackwards, LimitOf(call))).ConfigureAwait(false);
+        await call.ReplyAsync(w =>
+        {
+            w.WriteStartArray("items");
+            foreach (var item in page.Items) w.WriteRawValue(ServerFrames.Item(item), skipInputValidation: true);
+            w.WriteEndArray();
+            w.WriteNumber("head", page.Head);
+            if (page.Next > 0) WriteNext(w, $"{(isBackwards ? "" : ">")}{page.Next}");
+        }).ConfigureAwait(false);
+    }
+
+    public static async Task SearchAsync(ApiCall call)
+    {
+        var room = call.Input.Address is null ? null : await call.RoomAsync().ConfigureAwait(false);
+        await ReplyAsync(call, new SearchRequest(room, call.Input.Text("text") ?? "", LimitOf(call), BeforeOf(call))).ConfigureAwait(false);
+    }
+
+    public static async Task PinsAsync(ApiCall call) =>
+        await ReplyAsync(call, new PinnedMessagesRequest(await call.RoomAsync().ConfigureAwait(false), BeforeOf(call))).ConfigureAwait(false);
+
+    public static async Task PresenceAsync(ApiCall call)
+    {
+        var (asked, _) = await call.ResolveAsync(call.Bare("presence") with { Users = call.Input.List("users") }).ConfigureAwait(false);
+        var people = await call.AskAsync(new PresenceQuery(asked.Users) { Unknown = asked.Unknown.Length }).ConfigureAwait(false);
+        await call.ReplyAsync(w =>
+        {
+            UserFrames.WritePeople(w, people);
+            UserFrames.WriteUnknown(w, asked.Unknown);
+        }).ConfigureAwait(false);
+    }
+
+    public static async Task UsersAsync(ApiCall call)
+    {
+        var profiles = await call.AskAsync(new UsersRequest(call.Input.List("users"), call.Input.Text("text"), LimitOf(call))).ConfigureAwait(false);
+        await call.ReplyAsync(w => UserFrames.WriteProfiles(w, profiles)).ConfigureAwait(false);
+    }
+
+    private static async Task ReplyAsync(ApiCall call, Request<MessagePage> request)
+    {
+        var page = await call.AskAsync(request).ConfigureAwait(false);
+        await call.ReplyAsync(w =>
+        {
+            if (RoomFrames.WriteFound(w, page, call.Input.Address, call.Caller.User) is > 0 and var before) WriteNext(w, $"{before}");
+        }).ConfigureAwait(false);
+    }
+
+    private static long LimitOf(ApiCall call) => call.Input.Number("limit") ?? DefaultLimit;
+
+    private static long BeforeOf(ApiCall call) => call.Input.Cursor is { Length: > 0 } cursor ? ApiInput.NumberOf("cursor", cursor) : 0;
+
+    private static void WriteNext(Utf8JsonWriter w, string position) => w.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
+
+    /// <summary>The caller need not be one of a conversation's users, so both are named.</summary>
+    private static void WriteAnyAddress(Utf8JsonWriter w, string room)
+    {
+        if (RoomKey.KindOf(room) != RoomKind.Direct)
+        {
+            ServerFrames.WriteAddress(w, room);
+            return;
+        }
+        w.WriteStartArray("users");
+        foreach (var user in RoomKey.PeopleOf(room)) w.WriteStringValue(user);
+        w.WriteEndArray();
+    }
+}

@@ -1,0 +1,71 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>The HTTP API.</summary>
+public static class ClusterApiEndpoint
+{
+    private const string Room = "/{kind}/{name}";
+
+    /// <summary>
+    /// Maps the HTTP API of docs/http-api.md, and its description at <c>openapi.json</c>. Each request acts as the signed-in user, with
+    /// the same permissions, policy, filters and rate limits as on a WebSocket.
+    /// </summary>
+    /// <param name="endpoints">The application.</param>
+    /// <param name="prefix">The path below which all routes lie. Map nothing else below it.</param>
+    /// <returns>The group of all routes, for <c>RequireAuthorization</c> or <c>RequireCors</c>.</returns>
+    /// <exception cref="InvalidOperationException"><c>AddClusterGateway</c> was not called.</exception>
+    public static IEndpointConventionBuilder MapClusterApi(this IEndpointRouteBuilder endpoints, string prefix = "/api/chat")
+    {
+        var gatewayOf = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
+        var group = endpoints.MapGroup(prefix);
+        foreach (var (method, pattern, handle) in Routes(new ApiCommands()))
+            group.MapMethods(pattern, [method], context => ApiCall.ServeAsync(context, gatewayOf(), handle));
+        group.MapGet("/openapi.json", DescribeAsync);
+        return group;
+    }
+
+    internal static (string Method, string Pattern, Func<ApiCall, Task> Handle)[] Routes(ApiCommands commands) =>
+    [
+        ("GET", "/rooms", ApiQueries.OwnRoomsAsync),
+        ("GET", "/all-rooms", ApiQueries.AllRoomsAsync),
+        ("GET", "/search", ApiQueries.SearchAsync),
+        ("GET", "/users", ApiQueries.UsersAsync),
+        ("GET", "/presence", ApiQueries.PresenceAsync),
+        ("PUT", "/presence", commands.Of("status")),
+        ("POST", Room, commands.Of("create")),
+        ("GET", Room, ApiQueries.RoomAsync),
+        ("PUT", $"{Room}/data", commands.Of("setData")),
+        ("POST", $"{Room}/actions", commands.Of("do")),
+        ("GET", $"{Room}/members", ApiQueries.MembersAsync),
+        ("PUT", $"{Room}/members/me", commands.Of("join")),
+        ("DELETE", $"{Room}/members/me", commands.Of("leave")),
+        ("GET", $"{Room}/messages", ApiQueries.HistoryAsync),
+        ("POST", $"{Room}/messages", commands.Of("say")),
+        ("PATCH", $"{Room}/messages/{{seq}}", commands.Of("edit", WithSeq)),
+        ("DELETE", $"{Room}/messages/{{seq}}", commands.Of("delete", WithSeq)),
+        ("PUT", $"{Room}/messages/{{seq}}/reactions/{{emoji}}", commands.Of("react", (input, command) => WithEmoji(input, command, isOff: false))),
+        ("DELETE", $"{Room}/messages/{{seq}}/reactions/{{emoji}}", commands.Of("react", (input, command) => WithEmoji(input, command, isOff: true))),
+        ("GET", $"{Room}/pins", ApiQueries.PinsAsync),
+        ("PUT", $"{Room}/pins/{{seq}}", commands.Of("pinMessage", WithSeq)),
+        ("DELETE", $"{Room}/pins/{{seq}}", commands.Of("unpinMessage", WithSeq)),
+        ("PUT", $"{Room}/read", commands.Of("read")),
+        ("GET", $"{Room}/search", ApiQueries.SearchAsync),
+        ("GET", $"{Room}/events", RoomEventStream.ServeAsync),
+    ];
+
+    private static ClientFrame.Command WithSeq(ApiInput input, ClientFrame.Command command) =>
+        command with { Fields = command.Fields with { Seq = input.Seq } };
+
+    private static ClientFrame.Command WithEmoji(ApiInput input, ClientFrame.Command command, bool isOff) =>
+        command with { Text = input.Segment("emoji"), Fields = command.Fields with { Seq = input.Seq, IsOff = isOff } };
+
+    private static async Task DescribeAsync(HttpContext context)
+    {
+        context.Response.ContentType = "application/json; charset=utf-8";
+        await using var document = typeof(ClusterApiEndpoint).Assembly.GetManifestResourceStream("openapi.json")!;
+        await document.CopyToAsync(context.Response.Body, context.RequestAborted).ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,43 @@
+using ActorCluster.Admin;
+using ActorCluster.Hosting;
+using ActorCluster.Membership;
+using Microsoft.AspNetCore.DataProtection;
+using Microsoft.AspNetCore.DataProtection.KeyManagement;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Makes a sign-in valid on every node.</summary>
+public static class ClusterDataProtection
+{
+    /// <summary>
+    /// Keeps the keys of ASP.NET Core Data Protection in the cluster's database, encrypted with <c>Cluster:Secret</c>. Without
+    /// shared keys, a cookie or bearer token of one machine is rejected by the others, and clients cannot fail over.
+    /// </summary>
+    /// <remarks>What earlier keys have protected can no longer be read, so users sign in again. JSON Web Tokens do not need this.</remarks>
+    public static IDataProtectionBuilder PersistKeysToCluster(this IDataProtectionBuilder builder)
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        builder.Services.AddClusterServices();
+        builder.Services.AddOptions<KeyManagementOptions>().Configure<IServiceProvider>((keys, services) => RepositoryOf(services).UseIn(keys));
+        builder.Services.AddOptions<DataProtectionOptions>().PostConfigure<IHostEnvironment>((options, host) =>
+        {
+            // By default each folder that a server is started in has sign-ins of its own.
+            if (options.ApplicationDiscriminator is not { } name || name.TrimEnd('/', '\\') == host.ContentRootPath.TrimEnd('/', '\\'))
+                options.ApplicationDiscriminator = host.ApplicationName;
+        });
+        KeyRepository.ReadOnFirstUse(builder.Services);
+        return builder;
+    }
+
+    private static KeyRepository RepositoryOf(IServiceProvider services)
+    {
+        var box = new Lazy<SecretBox>(
+            () => services.GetRequiredService<IGatewayNode>().Secrets is { IsEmpty: false } secrets
+                ? new SecretBox(string.Join(',', secrets), "actorcluster data protection v1")
+                : throw new IOException("The node has not read its database yet."),
+            LazyThreadSafetyMode.PublicationOnly);
+        return new KeyRepository(() => services.GetRequiredService<NodeState>().Store, AdminFeature.KeyTable, box);
+    }
+}

@@ -1,0 +1,56 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>
+/// Runs around the application's whole pipeline. It hands a browser's access token to the authentication, and tells a browser that was
+/// turned away why, since a page cannot read the status of a WebSocket request.
+/// </summary>
+internal sealed class HandshakeFilter : IStartupFilter
+{
+    /// <summary>The metadata of the gateway's endpoint.</summary>
+    public static readonly GatewayEndpoint Marker = new();
+
+    public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
+    {
+        var explain = app.New().UseWebSockets().Use(_ => ExplainAsync).Build();
+        app.Use(inner => context =>
+        {
+            if (context.Request.Headers.SecWebSocketVersion.Count == 0) return inner(context);
+            AccessTokens.MoveToHeader(context.Request.Headers);
+            return context.Request.Headers.Origin.Count == 0 ? inner(context) : ServeBrowserAsync(context, inner, explain);
+        });
+        next(app);
+    };
+
+    /// <summary>Accepts the connection only to say why it is refused.</summary>
+    public static async Task SayByeAsync(HttpContext context, string code, string reason)
+    {
+        using var socket = await context.WebSockets.AcceptWebSocketAsync(ProtocolOf(context)).ConfigureAwait(false);
+        await ClusterGateway.SayByeAsync(socket, code, reason).ConfigureAwait(false);
+    }
+
+    public static string? ProtocolOf(HttpContext context) =>
+        context.WebSockets.WebSocketRequestedProtocols.Contains(AccessTokens.Protocol) ? AccessTokens.Protocol : null;
+
+    private static async Task ServeBrowserAsync(HttpContext context, RequestDelegate inner, RequestDelegate explain)
+    {
+        await inner(context).ConfigureAwait(false);
+        if (context.Response is { HasStarted: false, StatusCode: 302 or 401 or 403 } && context.GetEndpoint()?.Metadata.GetMetadata<GatewayEndpoint>() is not null)
+            await explain(context).ConfigureAwait(false);
+    }
+
+    private static Task ExplainAsync(HttpContext context)
+    {
+        if (!context.WebSockets.IsWebSocketRequest) return Task.CompletedTask;
+        var reason = context.Response.StatusCode == StatusCodes.Status403Forbidden
+            ? "This user may not connect here."
+            : Credentials.WhyRejected(context.Request);
+        context.Response.Clear();
+        return SayByeAsync(context, "NoUser", reason);
+    }
+
+    internal sealed class GatewayEndpoint;
+}

@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Turns the names that one client uses into the keys of rooms and the ids of users.</summary>
+/// <remarks><see cref="KeyOf"/> is thread-safe. The other calls come one at a time, and throw <see cref="HostException"/> if there is no answer.</remarks>
+/// <param name="user">The client's user.</param>
+/// <param name="host">Has the rooms.</param>
+/// <param name="directory">Null if the application has none: names of users are then taken as they are.</param>
+internal sealed class ClientNames(string user, IChatHost host, UserLookup? directory)
+{
+    private const int PartnersMax = 2 * GatewayLimits.RoomsPerSession;
+
+    /// <summary>A stream keeps the name by which the client opened it, so what a name means does not change on a connection.</summary>
+    private volatile ImmutableDictionary<string, string> _partners = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>The room that the client means, however it spells the name; null if no room can have that name.</summary>
+    public string? KeyOf(string room)
+    {
+        var name = RoomKey.NameOf(room);
+        return RoomKey.KindOf(room) switch
+        {
+            RoomKind.Direct => ChatNames.IsUser(name) ? RoomKey.Direct(user, _partners.GetValueOrDefault(name, name)) : null,
+            RoomKind.Private => ChatNames.TryForm(name) is { } id ? RoomKey.Private(id) : null,
+            RoomKind.Conference => ChatNames.TryForm(name) is { } conference ? ConferenceKey.Of(conference) : null,
+            _ => host.FormerNames.GetValueOrDefault(name) ?? ChatNames.TryForm(name),
+        };
+    }
+
+    /// <summary>Resolves the direct conversations among some rooms. Returns those whose other user nobody is.</summary>
+    public async Task<List<string>> LearnAsync(Caller caller, IEnumerable<string> rooms)
+    {
+        var names = rooms.Where(IsUnresolved).Select(RoomKey.NameOf).Distinct(StringComparer.Ordinal).ToList();
+        if (names.Count == 0) return names;
+        var ids = await directory!.ResolveAsync(caller, names).ConfigureAwait(false);
+        foreach (var (name, id) in ids)
+        {
+            if (_partners.Count < PartnersMax) _partners = _partners.SetItem(name, id);
+            else if (name != id) throw new HostException(HostFailure.Faulted, $"This connection has named {PartnersMax} users; use their ids, or reconnect.");
+        }
+        return names.FindAll(name => !ids.ContainsKey(name));
+    }
+
+    public bool NeedsDirectory(ClientFrame.Command command) => directory is not null
+        && ((command.Room is { } room && IsUnresolved(room)) || (command.Name == "do" && WhomOf(command).Length > 0) || HasUsers(command));
+
+    /// <summary>The command with ids in place of names.</summary>
+    public async Task<Result<ClientFrame.Command>> ResolveAsync(Caller caller, ClientFrame.Command command)
+    {
+        if (!NeedsDirectory(command)) return Result.Of(command);
+        // A conversation with a user who was deleted since can still be read.
+        if (command.Room is { } room && await LearnAsync(caller, [room]).ConfigureAwait(false) is [var nobody]
+            && (command.Name is "say" or "attach" || (await host.StandingAsync(KeyOf(room)!, user).ConfigureAwait(false)).JoinedSeq == 0))
+            return UserLookup.Unknown(nobody);
+        return HasUsers(command) ? Result.Of(await WithUsersAsync(caller, command).ConfigureAwait(false))
+            : command.Name == "do" && ChatNames.IsUser(WhomOf(command)) ? await WithWhomAsync(caller, command).ConfigureAwait(false)
+            : Result.Of(command);
+    }
+
+    private static string WhomOf(ClientFrame.Command command) => command.Conference?.Whom ?? command.Fields.Whom;
+
+    private static bool HasUsers(ClientFrame.Command command) =>
+        command is { Name: "presence" or "watch", Users.Length: > 0 and <= GatewayLimits.WatchedMax };
+
+    private bool IsUnresolved(string room) => directory is not null && RoomKey.KindOf(room) == RoomKind.Direct
+        && RoomKey.NameOf(room) is var name && name != user && ChatNames.IsUser(name) && !_partners.ContainsKey(name);
+
+    private async Task<ClientFrame.Command> WithUsersAsync(Caller caller, ClientFrame.Command command)
+    {
+        var ids = await directory!.ResolveAsync(caller, [.. command.Users.Where(ChatNames.IsUser).Distinct(StringComparer.Ordinal)]).ConfigureAwait(false);
+        return command with
+        {
+            Users = [.. command.Users.Where(ids.ContainsKey).Select(name => ids[name])],
+            Unknown = [.. command.Users.Where(name => !ids.ContainsKey(name))],
+        };
+    }
+
+    private async Task<Result<ClientFrame.Command>> WithWhomAsync(Caller caller, ClientFrame.Command command)
+    {
+        var name = WhomOf(command);
+        if ((await directory!.ResolveAsync(caller, [name]).ConfigureAwait(false)).TryGetValue(name, out var id))
+            return Result.Of(command with { Fields = command.Fields with { Whom = id }, Conference = command.Conference is { } act ? act with { Whom = id } : null });
+        // The room rejects the other acts unless it knows that exact name, as it does that of a member who was deleted since.
+        return command is { Conference: null, Fields.Act: RoomAct.Invite or RoomAct.Ban } ? UserLookup.Unknown(name) : Result.Of(command);
+    }
+}

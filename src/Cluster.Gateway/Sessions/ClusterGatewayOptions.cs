@@ -1,0 +1,15 @@
+namespace ActorCluster.Gateway;
+
+/// <summary>How the gateway and the HTTP API read a signed-in user. The same on every node.</summary>
+/// <remarks>Name a claim as it stands in the token, such as <c>sub</c>: it is also found under the long name that JwtBearer gives it.</remarks>
+public sealed class ClusterGatewayOptions
+{
+    /// <summary>
+    /// The claim that is the user id, 1 to 64 characters. Rooms and messages are stored under it, so it must never change for a user.
+    /// By default it is <c>Identity.Name</c>, or <c>sub</c> for a user without a name.
+    /// </summary>
+    public string? UserIdClaim { get; set; }
+
+    /// <summary>The claim that is shown to other users; <c>name</c> by default, and null for none.</summary>
+    public string? DisplayNameClaim { get; set; } = "name";
+}

@@ -1,0 +1,29 @@
+using System.Collections.Concurrent;
+using ActorCluster.Commands;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Stores the display names with which users sign in, for other users to see. Thread-safe.</summary>
+internal sealed class DisplayNameWriter(IChatHost host, TimeProvider time)
+{
+    private const int RememberedMax = 20_000;
+    private static readonly TimeSpan s_rememberedFor = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(500);
+
+    private readonly ConcurrentDictionary<string, (string Name, long At)> _written = new(StringComparer.Ordinal);
+
+    /// <summary>Waits briefly, so that the name is there before the user's first message. If it fails, the next sign-in tries again.</summary>
+    public async Task NoteAsync(Credentials credentials)
+    {
+        if (credentials is not { User: { } user, DisplayName: { } name }) return;
+        if (_written.TryGetValue(user, out var last) && last.Name == name && time.GetElapsedTime(last.At) < s_rememberedFor) return;
+        await WriteAsync(user, name).WaitAsync(s_patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task WriteAsync(string user, string name)
+    {
+        if (!await host.SetDisplayNameAsync(user, name).ConfigureAwait(false)) return;
+        if (_written.Count >= RememberedMax) _written.Clear();
+        _written[user] = (name, time.GetTimestamp());
+    }
+}

@@ -1,0 +1,150 @@
+using System.Buffers.Text;
+using System.Collections.Concurrent;
+using System.Net.Http.Headers;
+using System.Security.Claims;
+using System.Text;
+using ActorCluster.Admin;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Hosting;
+using ActorCluster.Users;
+using Akka.Hosting;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.BearerToken;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+[assembly: AssemblyFixture(typeof(ActorCluster.Gateway.Tests.TokenApp))]
+
+namespace ActorCluster.Gateway.Tests;
+
+/// <summary>
+/// An application as its developer would write it, on two nodes: bearer tokens, a user directory and a filter. Its users are the names that
+/// begin with a capital letter. It starts when the first test asks for it.
+/// </summary>
+public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
+{
+    private readonly TempFolder _folder = new();
+    private readonly List<WebApplication> _nodes = [];
+    private readonly Lazy<Task> _started;
+
+    public TokenApp() => _started = new(async () =>
+    {
+        await AddNodeAsync("one");
+        await AddNodeAsync("two");
+        await Eventually.IsAsync("both nodes serve", () => _nodes.All(IsServing), () => string.Join('\n', Log.TakeLast(20)));
+    });
+
+    internal ConcurrentQueue<string> Log { get; } = [];
+
+    internal Task StartedAsync() => _started.Value;
+
+    internal Uri Url(int node = 0) => new(_nodes[node].Urls.Single());
+
+    internal T Get<T>()
+        where T : notnull => _nodes[0].Services.GetRequiredService<T>();
+
+    internal string Token(string user, TimeSpan? lasts = null, params Claim[] more)
+    {
+        var principal = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.NameIdentifier, user), .. more], "test"));
+        var properties = new AuthenticationProperties { ExpiresUtc = DateTimeOffset.UtcNow + (lasts ?? TimeSpan.FromHours(1)) };
+        var scheme = BearerTokenDefaults.AuthenticationScheme;
+        return Get<IOptionsMonitor<BearerTokenOptions>>().Get(scheme).BearerTokenProtector.Protect(new(principal, properties, scheme));
+    }
+
+    internal HttpClient Http(string? token, int node = 0) => new()
+    {
+        BaseAddress = new Uri(Url(node), "/api/chat/"),
+        DefaultRequestHeaders = { Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token) },
+    };
+
+    /// <summary>Connects as a browser does, and says hello.</summary>
+    internal async Task<RawClient> BrowserAsync(string? token, int node = 0, string hello = """{"op":"hello","v":1}""")
+    {
+        string[] protocols = token is null ? [] : ["actorcluster.v1", $"actorcluster.bearer.{Base64Url.EncodeToString(Encoding.UTF8.GetBytes(token))}"];
+        var client = await RawClient.OpenAsync(Url(node), user: null, origin: Url().GetLeftPart(UriPartial.Authority), protocols: protocols);
+        await client.SendAsync(hello);
+        client.Welcome = await client.NextAsync();
+        return client;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var node in _nodes)
+        {
+            await node.StopAsync();
+            await node.DisposeAsync();
+        }
+        _folder.Dispose();
+    }
+
+    ILogger ILoggerProvider.CreateLogger(string categoryName) => this;
+
+    void IDisposable.Dispose()
+    {
+    }
+
+    IDisposable? ILogger.BeginScope<TState>(TState state) => null;
+
+    bool ILogger.IsEnabled(LogLevel logLevel) => true;
+
+    void ILogger.Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
+        Log.Enqueue($"{formatter(state, exception)} {exception}");
+
+    private static bool IsServing(WebApplication node) =>
+        node.Services.GetRequiredService<IGatewayNode>().Readiness.IsReady && node.Services.GetRequiredService<IChatHost>().Nodes.Length == 2;
+
+    private async Task AddNodeAsync(string name)
+    {
+        var home = Directory.CreateDirectory(_folder.At(name)).FullName;
+        var builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions { ContentRootPath = home });
+        builder.WebHost.UseUrls($"http://127.0.0.1:{RealNode.FreePort()}");
+        builder.Logging.ClearProviders().AddProvider(this).SetMinimumLevel(LogLevel.Trace);
+        builder.Services.AddAuthentication().AddBearerToken();
+        builder.Services.AddAuthorization();
+        builder.Services.AddDataProtection().PersistKeysToCluster();
+        builder.Services.AddClusterGateway().AddScoped<IUserDirectory, People>().AddSingleton<IMessageFilter, NoSpam>();
+        builder.Services.AddAkka("collab", akka => akka
+            .WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
+            {
+                (options.Secret, options.Data, options.Store.Sqlite) = ("only for tests", home, _folder.At("cluster.db"));
+                options.Node.Name = name;
+            })
+            .WithPresence().WithChatRooms().WithConferences());
+        var app = builder.Build();
+        app.MapClusterGateway("/ws").RequireAuthorization(policy => policy.RequireAssertion(asked =>
+            asked.User.Identity?.IsAuthenticated == true && !asked.User.IsInRole("locked")));
+        app.MapClusterApi();
+        _nodes.Add(app);
+        await app.StartAsync();
+    }
+
+    private sealed class People : IUserDirectory
+    {
+        public ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel) => name switch
+        {
+            "outage" => throw new InvalidOperationException("The directory is down."),
+            "nobody" or "Deleted" => new((string?)null),
+            _ => new(char.ToUpperInvariant(name[0]) + name[1..]),
+        };
+
+        public ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(ClaimsPrincipal caller, IReadOnlyList<string> ids, CancellationToken cancel) =>
+            new(ids.Contains("Boss") ? [new("Boss", "The Boss") { AvatarUrl = "/boss.png" }] : []);
+
+        public ValueTask<IReadOnlyList<UserProfile>> SearchAsync(ClaimsPrincipal caller, string text, int limit, CancellationToken cancel) =>
+            new([.. Enumerable.Range(1, 100).Select(number => new UserProfile($"{text}{number}", $"{text} {number}"))]);
+    }
+
+    private sealed class NoSpam : IMessageFilter
+    {
+        public ValueTask<FilterResult> FilterAsync(OutgoingMessage message, CancellationToken cancel) => new(message.Text switch
+        {
+            "spam" => FilterResult.Reject($"No spam, {message.Principal?.FindFirstValue(ClaimTypes.NameIdentifier)}."),
+            "stamp" => FilterResult.Rewrite($"stamp {Guid.NewGuid()}"),
+            _ => FilterResult.Pass,
+        });
+    }
+}

@@ -1,0 +1,75 @@
+using System.Security.Claims;
+using System.Text.Json.Nodes;
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Gateway.Tests;
+
+public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
+{
+    public async ValueTask InitializeAsync() => await app.StartedAsync();
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+    [Fact]
+    public async Task A_name_in_another_spelling_reaches_its_user()
+    {
+        await using var lena = await app.BrowserAsync(app.Token("Lena"));
+        await using var omar = await app.BrowserAsync(app.Token("Omar"), node: 1);
+
+        await lena.AskAsync(1, """ "cmd":"join","direct":"omar" """);
+        await lena.AskAsync(2, """ "cmd":"say","direct":"omar","text":"call me" """);
+        await lena.AskAsync(3, """ "cmd":"create","private":"lenas" """);
+        await lena.AskAsync(4, """ "cmd":"do","private":"lenas","act":"invite","whom":" omar" """);
+        await lena.AskAsync(5, """ "cmd":"join","room":"yard" """);
+        await lena.AskAsync(6, """ "cmd":"do","room":"yard","act":"ban","whom":"omar" """);
+
+        Assert.Contains("call me", (await omar.AskAsync(1, """ "cmd":"history","direct":"Lena","after":0,"limit":5 """)).ToJsonString(), StringComparison.Ordinal);
+        Assert.Equal("ok", (string?)(await omar.AskAsync(2, """ "cmd":"join","private":"lenas" """))["op"]);
+        Assert.Equal("Removed", (string?)(await omar.AskAsync(3, """ "cmd":"join","room":"yard" """))["code"]);
+        await using var again = await app.BrowserAsync(app.Token("Lena"), node: 1, """{"op":"hello","v":1,"rooms":[{"direct":"omar","after":1}]}""");
+        Assert.Equal("omar", (string?)(await again.NextAsync("items"))["direct"]);
+        var (id, presence) = (7, new JsonObject());
+        await Eventually.IsAsync(
+            "Omar is online", async () => $"{(presence = await lena.AskAsync(id++, """ "cmd":"presence","users":["omar","nobody"] """))["online"]}".Contains("Omar"), () => $"{presence}");
+        Assert.Equal("""["nobody"]""", presence["unknown"]!.ToJsonString());
+    }
+
+    [Theory]
+    [InlineData(""" "cmd":"join","direct":"nobody" """, "UnknownUser", false)]
+    [InlineData(""" "cmd":"do","room":"hall","act":"invite","whom":"nobody" """, "UnknownUser", false)]
+    [InlineData(""" "cmd":"do","room":"hall","act":"ban","whom":"nobody" """, "UnknownUser", false)]
+    [InlineData(""" "cmd":"do","room":"hall","act":"owner","whom":"nobody" """, "NobodyThere", false)]
+    [InlineData(""" "cmd":"join","direct":"outage" """, "Unavailable", true)]
+    public async Task A_name_that_nobody_has_is_rejected(string command, string code, bool retry)
+    {
+        await using var hal = await app.BrowserAsync(app.Token("Hal"));
+        await hal.AskAsync(1, """ "cmd":"join","room":"hall" """);
+
+        var answer = await hal.AskAsync(2, command);
+
+        Assert.Equal((code, retry), ((string?)answer["code"], (bool)answer["retry"]!));
+    }
+
+    [Fact]
+    public async Task A_conversation_with_a_deleted_user_can_be_read_but_not_continued()
+    {
+        await app.Get<IChatRooms>().JoinAsync(RoomName.Direct("Ida", "Deleted"), "Deleted");
+        await using var ida = await app.BrowserAsync(app.Token("Ida"));
+
+        Assert.Equal("ok", (string?)(await ida.AskAsync(1, """ "cmd":"join","direct":"Deleted" """))["op"]);
+        Assert.Equal("UnknownUser", (string?)(await ida.AskAsync(2, """ "cmd":"say","direct":"Deleted","text":"hello?" """))["code"]);
+    }
+
+    [Fact]
+    public async Task Users_are_described_by_the_directory_or_else_by_their_last_sign_in()
+    {
+        await using var jon = await app.BrowserAsync(app.Token("Jon", null, new Claim("name", " <b>Jon</b>\nDoe ")));
+        await using var kay = await app.BrowserAsync(app.Token("Kay"), node: 1);
+
+        var described = await kay.AskAsync(1, """ "cmd":"users","users":["Jon","Boss","Kay"] """);
+        var found = await kay.AskAsync(2, """ "cmd":"users","text":" Jo ","limit":2 """);
+
+        Assert.Equal(["The Boss", "<b>Jon</b> Doe"], described["profiles"]!.AsArray().Select(profile => (string?)profile!["displayName"]));
+        Assert.Equal(["Jo1", "Jo2"], found["profiles"]!.AsArray().Select(profile => (string?)profile!["user"]));
+    }
+}
