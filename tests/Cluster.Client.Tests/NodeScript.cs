@@ -7,7 +7,10 @@ namespace ActorCluster.Client.Tests;
 internal static class NodeScript
 {
     /// <summary>A module of the browser client.</summary>
-    public static string Browser(string module) => Path.Combine(Repository.Root, "src", "Cluster.Sample", "wwwroot", module);
+    public static string Browser(string module) => Path.Combine(Repository.Root, "src", "Cluster.Gateway", "wwwroot", module);
+
+    /// <summary>A module of the sample's pages, in a folder that also has the browser client.</summary>
+    public static string Page(string module) => Path.Combine(AppContext.BaseDirectory, "wwwroot", module);
 
     /// <summary>Runs a script, asserts that every case is ok and returns the lines.</summary>
     public static async Task<string[]> RunAsync(string script, params IEnumerable<string> arguments)

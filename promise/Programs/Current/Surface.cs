@@ -45,7 +45,8 @@ internal sealed partial class Surface(Build build, string release, string folder
     public async Task WriteAsync()
     {
         await using var node = await build.StartAsync("node1", folder, Store);
-        var files = Directory.GetFiles(Path.Combine(build.Root, "src/Cluster.Sample/wwwroot")).Select(file => $"GET /{Path.GetFileName(file)}");
+        var files = Directory.GetFiles(Path.Combine(build.Root, "src/Cluster.Sample/bin/Release/net10.0/wwwroot"))
+            .Select(file => $"GET /{Path.GetFileName(file)}");
         Recorded.Write(Path.Combine(release, "routes.json"), await RoutesAsync(node.Address, [.. s_routes, .. files.Order(StringComparer.Ordinal)]));
         Recorded.Write(Path.Combine(release, "settings.json"), await SettingsAsync(node.Address));
         Recorded.Write(Path.Combine(release, "verbs.json"), await VerbsAsync());
