@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace ActorCluster.Client;
 
 /// <summary>
@@ -59,6 +61,10 @@ public sealed class ClientConference
 
     /// <summary>Sends a message to the conference's chat.</summary>
     public Task<long> SayAsync(string text, CancellationToken cancel = default) => _client.SayAsync(_room, text, cancel);
+
+    /// <summary>Sends a message with a type and data to the conference's chat; see <see cref="ClusterClient.SayWithDataAsync"/>.</summary>
+    public Task<long> SayWithDataAsync(string text, string? type, JsonElement? data, CancellationToken cancel = default) =>
+        _client.SayWithDataAsync(_room, text, type, data, cancel: cancel);
 
     /// <inheritdoc cref="ClusterClient.HistoryAsync" />
     public Task<HistoryPage> HistoryAsync(long after, int limit, CancellationToken cancel = default) => _client.HistoryAsync(_room, after, limit, cancel);

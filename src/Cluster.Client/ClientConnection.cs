@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Net;
 using System.Net.WebSockets;
 
 namespace ActorCluster.Client;
@@ -6,6 +7,12 @@ namespace ActorCluster.Client;
 /// <summary>One open WebSocket: frames out in the order of <see cref="Enqueue"/>, frames in one at a time.</summary>
 internal sealed class ClientConnection(ClusterClientOptions options, CancellationToken stopping) : IDisposable
 {
+#if NET9_0_OR_GREATER
+    public const bool HasKeepAliveTimeout = true;
+#else
+    public const bool HasKeepAliveTimeout = false;
+#endif
+
     private const int FirstBufferBytes = 4096;
 
     private readonly ClientWebSocket _socket = new();
@@ -14,6 +21,7 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     private List<byte[]> _sending = [];
     private bool _pumping;
     private volatile bool _isReading;
+    private volatile int _reads;
     private byte[] _buffer = ArrayPool<byte>.Shared.Rent(FirstBufferBytes);
 
     /// <summary>All that has come was handled, and more is waited for.</summary>
@@ -22,18 +30,26 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     /// <summary>Why the connection was broken from this side, if it was.</summary>
     public string? GivenUpBecause { get; private set; }
 
-    /// <summary>Where a host's gateway is, for HTTP.</summary>
-    public static Uri AddressOf(Uri host) => new($"{host.Scheme}://{host.Authority}{host.AbsolutePath.TrimEnd('/')}/ws");
+    /// <summary>Changes whenever something arrives.</summary>
+    public int Reads => _reads;
+
+    /// <summary>The HTTP status with which the server rejected the sign-in; null if it did not.</summary>
+    public HttpStatusCode? SignInRejection =>
+        _socket.HttpStatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden ? _socket.HttpStatusCode : null;
 
     /// <summary>Opens the _socket.</summary>
     /// <exception cref="OperationCanceledException">The host did not take it within <paramref name="limit"/>, or the client is stopping.</exception>
-    public async Task ConnectAsync(Uri host, TimeSpan limit)
+    public async Task ConnectAsync(Uri host, string accessToken, TimeSpan limit)
     {
         _socket.Options.KeepAliveInterval = options.SilenceLimit / 3;
-        _socket.Options.KeepAliveTimeout = options.SilenceLimit - options.SilenceLimit / 3;
+#if NET9_0_OR_GREATER
+        if (!options.WatchesSilence) _socket.Options.KeepAliveTimeout = options.SilenceLimit - options.SilenceLimit / 3;
+#endif
+        _socket.Options.CollectHttpResponseDetails = true;
+        if (accessToken.Length > 0) _socket.Options.SetRequestHeader("Authorization", "Bearer " + accessToken);
         options.ConfigureSocket?.Invoke(_socket.Options);
         using var within = Within(limit);
-        await _socket.ConnectAsync(SocketOf(host), within.Token).ConfigureAwait(false);
+        await _socket.ConnectAsync(GatewayAddress.ForSocket(host, options), within.Token).ConfigureAwait(false);
     }
 
     /// <summary>Cancelled after so long, or when the client stops.</summary>
@@ -67,6 +83,7 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
             _isReading = true;
             var got = await _socket.ReceiveAsync(_buffer.AsMemory(length), cancel).ConfigureAwait(false);
             _isReading = false;
+            _reads++;
             if (got.MessageType == WebSocketMessageType.Close) return null;
             length += got.Count;
             if (got.EndOfMessage) return _buffer.AsMemory(0, length);
@@ -102,13 +119,6 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
         _socket.Dispose();
         var buffer = Interlocked.Exchange(ref _buffer, []);
         if (buffer.Length > 0) ArrayPool<byte>.Shared.Return(buffer);
-    }
-
-    private Uri SocketOf(Uri host)
-    {
-        var query = options.User is { } user ? "?user=" + Uri.EscapeDataString(user) : "";
-        var address = AddressOf(host);
-        return new Uri($"{(address.Scheme == "https" ? "wss" : "ws")}://{address.Authority}{address.AbsolutePath}{query}");
     }
 
     private void Grow()

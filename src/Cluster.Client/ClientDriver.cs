@@ -16,6 +16,7 @@ internal sealed class ClientDriver : IAsyncDisposable
     private readonly ClusterClient _client;
     private readonly Lock _gate = new();
     private readonly ClientSession _session;
+    private readonly AccessTokens _tokens;
     private readonly List<ClientEffect> _callerEffects = []; // Of Submit and Due; under the gate.
     private readonly CancellationTokenSource _stopping = new();
     private readonly TaskCompletionSource _welcomed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -30,6 +31,7 @@ internal sealed class ClientDriver : IAsyncDisposable
     {
         (_options, _client) = (options, client);
         _session = new ClientSession(options);
+        _tokens = new AccessTokens(options.AccessToken, options.Time);
         _started = options.Time.GetTimestamp();
         _stop = _stopping.Token;
     }
@@ -130,13 +132,23 @@ internal sealed class ClientDriver : IAsyncDisposable
         var pause = next.Pause + next.RandomPause * Random.Shared.NextDouble();
         if (pause > TimeSpan.Zero) await Task.Delay(pause, _options.Time, _stop).ConfigureAwait(false);
 
+        var token = await _tokens.ForAttemptAsync(next.Limit, _stop).ConfigureAwait(false);
+        if (token.Failure is { } failure && token.Value.Length == 0) return failure;
+        lock (_gate) _session.UsesEarlierToken = token.Failure is not null;
+
         using var connection = new ClientConnection(_options, _stop);
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(_stop);
         try
         {
-            await connection.ConnectAsync(next.Host, next.Limit).ConfigureAwait(false);
+            await connection.ConnectAsync(next.Host, token.Value, next.Limit).ConfigureAwait(false);
             Open(connection, effects);
             using var ticking = _options.Time.CreateTimer(_ => Tick(connection), null, TickEvery, TickEvery);
-            return await ReadAsync(connection, next.Limit, effects).ConfigureAwait(false);
+            using var silence = _options.WatchesSilence ? new SilenceWatch(connection, _options, () => Ping(connection)) : null;
+            return await ReadAsync(connection, next.Limit, effects, over.Token).ConfigureAwait(false);
+        }
+        catch (WebSocketException) when (connection.SignInRejection is { } status)
+        {
+            lock (_gate) return _session.SignInRejected((int)status);
         }
         catch (Exception) when (connection.GivenUpBecause is not null)
         {
@@ -152,6 +164,7 @@ internal sealed class ClientDriver : IAsyncDisposable
         }
         finally
         {
+            await over.CancelAsync().ConfigureAwait(false);
             lock (_gate) _connection = null;
             connection.Abort();
         }
@@ -168,7 +181,8 @@ internal sealed class ClientDriver : IAsyncDisposable
         Perform(effects);
     }
 
-    private async Task<string> ReadAsync(ClientConnection connection, TimeSpan welcomeLimit, List<ClientEffect> effects)
+    private async Task<string> ReadAsync(
+        ClientConnection connection, TimeSpan welcomeLimit, List<ClientEffect> effects, CancellationToken over)
     {
         var limit = connection.Within(welcomeLimit);
         try
@@ -184,10 +198,11 @@ internal sealed class ClientDriver : IAsyncDisposable
                     Queue(effects);
                     welcomed = _session.IsUp;
                 }
-                if (welcomed)
+                if (welcomed && limit is not null)
                 {
-                    limit?.Dispose();
+                    limit.Dispose();
                     limit = null;
+                    _ = _tokens.KeepRenewedAsync(Ask(static s => s.ExpiresIn), _client.RenewAsync, over);
                 }
                 if (Perform(effects) is { } reason) return reason;
             }
@@ -289,6 +304,17 @@ internal sealed class ClientDriver : IAsyncDisposable
             Queue(_callerEffects);
             foreach (var effect in _callerEffects)
                 if (effect is ClientEffect.Disconnect(var reason)) connection.GiveUp(reason);
+            _callerEffects.Clear();
+        }
+    }
+
+    private void Ping(ClientConnection connection)
+    {
+        lock (_gate)
+        {
+            if (_connection != connection) return;
+            _session.Ping(_callerEffects);
+            Queue(_callerEffects);
             _callerEffects.Clear();
         }
     }

@@ -61,6 +61,9 @@ internal static class ClientFrames
         WriteOptional(json, "file"u8, fields.File);
         WriteList(json, "files"u8, fields.Files);
         WriteList(json, "media"u8, fields.Media ?? fields.Plan?.Media);
+        WriteOptional(json, "type"u8, fields.Type);
+        WriteData(json, fields.Data);
+        WriteOptional(json, "accessToken"u8, fields.AccessToken);
         if (fields.Plan is not { } plan) return;
         WriteNumber(json, "starts"u8, plan.Starts?.ToUnixTimeMilliseconds());
         if (plan.Expected != 0) json.WriteNumber("expected"u8, plan.Expected);
@@ -92,6 +95,22 @@ internal static class ClientFrames
     private static void WriteOptional(Utf8JsonWriter json, ReadOnlySpan<byte> name, string? text)
     {
         if (text is not null) WriteText(json, name, text);
+    }
+
+    private static void WriteData(Utf8JsonWriter json, JsonElement? data)
+    {
+        if (data is not { } value) return;
+        if (value.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null)
+            throw new ArgumentException($"The data is {value.ValueKind}; give another JSON value, or no data.");
+        json.WritePropertyName("data"u8);
+        try
+        {
+            value.WriteTo(json);
+        }
+        catch (InvalidOperationException e)
+        {
+            throw new ArgumentException($"The data cannot be sent: {e.Message}", e);
+        }
     }
 
     private static void WriteNumber(Utf8JsonWriter json, ReadOnlySpan<byte> name, long? number)
@@ -149,6 +168,10 @@ internal static class ClientFrames
         CommandKind.Status => "status"u8,
         CommandKind.Watch => "watch"u8,
         CommandKind.Ping => "ping"u8,
+        CommandKind.SetData => "setData"u8,
+        CommandKind.Info => "info"u8,
+        CommandKind.Users => "users"u8,
+        CommandKind.Renew => "renew"u8,
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, null),
     };
 

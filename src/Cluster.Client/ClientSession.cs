@@ -16,6 +16,7 @@ internal sealed class ClientSession
     /// <summary>A connection that broke sooner counts as one more failed attempt, so that a node in trouble is not hammered.</summary>
     private static readonly TimeSpan HeldLongEnough = TimeSpan.FromSeconds(1);
     private const int SpreadMaxMs = 60_000;
+    private const string EarlierTokenRejected = "The AccessToken callback failed, and the server rejected the earlier token.";
 
     private enum Phase { Down, AwaitingWelcome, Up, Closing, Ended }
 
@@ -28,6 +29,7 @@ internal sealed class ClientSession
     private Phase _phase;
     private string? _token;
     private string _fatalCode = "";
+    private string _lastByeCode = "";
     private bool _welcomedNow;
     private bool _wasWelcomed;
     private TimeSpan _welcomedAt;
@@ -59,6 +61,12 @@ internal sealed class ClientSession
     public int FailOvers { get; private set; }
 
     public int FrameBytesMax { get; private set; } = 1 << 16;
+
+    /// <summary>The lifetime that the sign-in had left at the last welcome; null if it does not expire.</summary>
+    public TimeSpan? ExpiresIn { get; private set; }
+
+    /// <summary>The token callback failed before this attempt. A rejected sign-in is then not final: it may work again.</summary>
+    public bool UsesEarlierToken { get; set; }
 
     public bool IsUp => _phase == Phase.Up;
 
@@ -120,6 +128,20 @@ internal sealed class ClientSession
         if (IsUp && !_commands.Tick(effects)) Disconnect("The node answers neither commands nor a ping.", effects);
     }
 
+    /// <summary>Asks the server for a sign of life.</summary>
+    public void Ping(List<ClientEffect> effects)
+    {
+        if (IsUp) _commands.SendPing(effects);
+    }
+
+    /// <summary>The server answered the upgrade with 401 or 403. Returns the reason for <see cref="Lost"/>.</summary>
+    public string SignInRejected(int status)
+    {
+        if (UsesEarlierToken) return EarlierTokenRejected;
+        _fatalCode = ErrorCodes.NoUser;
+        return $"The sign-in is missing or was rejected (HTTP {status}); check AccessToken, or the credentials that ConfigureSocket adds.";
+    }
+
     public void Received(ReadOnlySpan<byte> frame, TimeSpan now, List<ClientEffect> effects)
     {
         if (_phase is not (Phase.AwaitingWelcome or Phase.Up)) return;
@@ -173,6 +195,7 @@ internal sealed class ClientSession
         (ClientId, Node, _token) = (_frame.Client, _frame.Node, _frame.Token ?? _token);
         if (_frame.User.Length > 0) User = _frame.User;
         if (_frame.FrameBytesLimit > 0) FrameBytesMax = _frame.FrameBytesLimit;
+        ExpiresIn = _frame.ExpiresIn;
         TakeSpread();
         TakeHosts();
         effects.Add(new ClientEffect.Tell(new ConnectionChange.Connected(Node, _frame.Resumed)));
@@ -197,6 +220,12 @@ internal sealed class ClientSession
 
     private void Bye(List<ClientEffect> effects)
     {
+        _lastByeCode = _frame.Code;
+        if (_frame.Code == ErrorCodes.NoUser && UsesEarlierToken)
+        {
+            Disconnect(EarlierTokenRejected, effects);
+            return;
+        }
         if (_frame.Code == ErrorCodes.BadToken && _token is not null)
         {
             _token = null; // The next hello, to the same host, asks for a new client id.
@@ -227,6 +256,9 @@ internal sealed class ClientSession
     {
         if (_fatalCode.Length > 0)
             effects.Add(new ClientEffect.GiveUp(_fatalCode, $"{_hosts.Current} refused this client: {reason}"));
+        else if (_hosts.Rounds >= _connectRoundsMax && _lastByeCode == ErrorCodes.Expired)
+            effects.Add(new ClientEffect.GiveUp(ErrorCodes.Expired,
+                $"The sign-in had expired in {_connectRoundsMax} rounds; supply a current one."));
         else if (_hosts.Rounds >= _connectRoundsMax)
             effects.Add(new ClientEffect.GiveUp(ErrorCodes.Unreachable,
                 $"No host welcomed this client in {_connectRoundsMax} rounds; the last one, {_hosts.Current}, failed with: {reason} " +

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace ActorCluster.Client;
 
 // What takes effect once, in the order of the calls.
@@ -20,6 +22,29 @@ public sealed partial class ClusterClient
     /// <param name="cancel">Stops only the wait.</param>
     public Task<long> CreateAsync(string room, string? title, string? topic, CancellationToken cancel = default) =>
         SeqAsync(CommandKind.Create, room, new() { Title = title, Topic = topic }, cancel);
+
+    /// <summary>Creates a room with the application's type and data, with the user as its owner, and subscribes to it.</summary>
+    /// <param name="room">Its name.</param>
+    /// <param name="type">At most 64 characters; null for none.</param>
+    /// <param name="data">Any JSON value but JSON's null, of at most 8,192 bytes and 16 levels; null for none.</param>
+    /// <param name="title">At most 100 characters; null for none.</param>
+    /// <param name="topic">At most 1,000 characters; null for none.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <inheritdoc cref="CreateAsync(string, CancellationToken)" path="/returns|/exception" />
+    public Task<long> CreateWithDataAsync(
+        string room, string? type, JsonElement? data, string? title = null, string? topic = null, CancellationToken cancel = default) =>
+        SeqAsync(CommandKind.Create, room, new() { Title = title, Topic = topic, Type = type, Data = data }, cancel);
+
+    /// <summary>Replaces a room's type and data. Moderators and owners may, and in a direct conversation both users.</summary>
+    /// <param name="room">A chat room.</param>
+    /// <param name="type">At most 64 characters; null clears it.</param>
+    /// <param name="data">Any JSON value but JSON's null, of at most 8,192 bytes and 16 levels; null clears it.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>The sequence number of the change.</returns>
+    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.DataTooLarge"/>.</exception>
+    /// <exception cref="ClientResetException">The outcome is unknown; a retry is safe.</exception>
+    public Task<long> SetDataAsync(string room, string? type, JsonElement? data, CancellationToken cancel = default) =>
+        SeqAsync(CommandKind.SetData, room, new() { Type = type, Data = data }, cancel);
 
     /// <summary>
     /// Makes the user a member of a room and subscribes to it, starting at the user's first join. A public room that does not
@@ -86,6 +111,44 @@ public sealed partial class ClusterClient
     {
         ArgumentNullException.ThrowIfNull(text);
         return SeqAsync(CommandKind.Say, room, new() { Text = text, Reply = From(1, reply) }, cancel);
+    }
+
+    /// <summary>Sends a message with the application's type and data.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="text">0 to 8,000 characters, for clients that do not know the type.</param>
+    /// <param name="type">At most 64 characters; null for none.</param>
+    /// <param name="data">Any JSON value but JSON's null, of at most 8,192 bytes and 16 levels; null for none.</param>
+    /// <param name="reply">The sequence number of the message that is answered; 0 for none.</param>
+    /// <param name="files">At most 10, which <see cref="AttachAsync"/> gave for this room; null for none.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <inheritdoc cref="SayAsync(string, string, CancellationToken)" path="/returns|/exception" />
+    public Task<long> SayWithDataAsync(
+        string room, string text, string? type, JsonElement? data, long reply = 0, IReadOnlyCollection<RoomFile>? files = null,
+        CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        var fields = new CommandFields
+        {
+            Text = text,
+            Type = type,
+            Data = data,
+            Reply = reply > 0 ? reply : null,
+            Files = files is { Count: > 0 } ? [.. files.Select(file => file.Id)] : null,
+        };
+        return SeqAsync(CommandKind.Say, room, fields, cancel);
+    }
+
+    /// <summary>Replaces the text and the data of one of the user's messages. <see cref="EditAsync"/> keeps the data.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="seq">The sequence number of the message.</param>
+    /// <param name="text">0 to 8,000 characters.</param>
+    /// <param name="data">Any JSON value but null, of at most 8,192 bytes and 16 levels.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <inheritdoc cref="EditAsync" path="/returns|/exception" />
+    public Task<long> EditWithDataAsync(string room, long seq, string text, JsonElement data, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        return SeqAsync(CommandKind.Edit, room, new() { Seq = From(1, seq), Text = text, Data = data }, cancel);
     }
 
     /// <summary>Replaces the text of one of the user's messages, in earlier history pages too.</summary>

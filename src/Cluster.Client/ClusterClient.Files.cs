@@ -89,7 +89,7 @@ public sealed partial class ClusterClient
         for (var (tries, busy) = (1, 1); ;)
         {
             var url = (string)(await RunAsync(kind, Named(room), fields, cancel).ConfigureAwait(false)).Found!;
-            var address = new Uri(ClientConnection.AddressOf(_driver.Ask(static s => s.Host)!), url);
+            var address = new Uri(GatewayAddress.ForHttp(_driver.Ask(static s => s.Host)!, _path), url);
             ClusterClientException failure;
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel, _stay.Moved.Token);
             try

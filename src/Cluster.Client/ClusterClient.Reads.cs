@@ -64,10 +64,40 @@ public sealed partial class ClusterClient
     /// <returns>Those of them who are.</returns>
     public Task<IReadOnlySet<string>> PresenceAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(users);
-        if (users.Count is < 1 or > ListMax) throw new ArgumentException($"{users.Count} users; ask for 1 to {ListMax} at a time.", nameof(users));
-        return FindAsync<IReadOnlySet<string>>(CommandKind.Presence, "", new() { Users = users }, cancel);
+        return OnlineAsync(PresenceReportAsync(users, cancel));
+
+        static async Task<IReadOnlySet<string>> OnlineAsync(Task<PresenceReport> report) => (await report.ConfigureAwait(false)).Online;
     }
+
+    /// <summary>Works like <see cref="PresenceAsync"/>, and also returns the names that no user has.</summary>
+    /// <param name="users">1 to 500 names.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    public Task<PresenceReport> PresenceReportAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default) =>
+        FindAsync<PresenceReport>(CommandKind.Presence, "", new() { Users = Limited(users) }, cancel);
+
+    /// <summary>Returns the display names and avatars of users. Users of whom the server knows nothing are left out.</summary>
+    /// <param name="users">1 to 500 user ids.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    public Task<IReadOnlyList<UserDescription>> UsersAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default) =>
+        FindAsync<IReadOnlyList<UserDescription>>(CommandKind.Users, "", new() { Users = Limited(users) }, cancel);
+
+    /// <summary>Searches the application's user directory.</summary>
+    /// <param name="text">The search text; the directory decides what matches.</param>
+    /// <param name="limit">1 to 50.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.BadCommand"/>.</exception>
+    public Task<IReadOnlyList<UserDescription>> SearchUsersAsync(string text, int limit = 20, CancellationToken cancel = default)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(text);
+        return FindAsync<IReadOnlyList<UserDescription>>(CommandKind.Users, "", new() { Text = text, Limit = limit }, cancel);
+    }
+
+    /// <summary>Returns a chat room's title, topic, type, data and size.</summary>
+    /// <param name="room">A room that the user is a member of.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
+    public Task<RoomDetails> InfoAsync(string room, CancellationToken cancel = default) =>
+        FindAsync<RoomDetails>(CommandKind.Info, Named(room), default, cancel);
 
     /// <summary>Records that the user has read a room up to a message. The position never moves back.</summary>
     /// <param name="room">A room that the user is a member of.</param>
@@ -103,15 +133,27 @@ public sealed partial class ClusterClient
     /// <param name="users">At most 1,000 names; none ends it.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.BadCommand"/>.</exception>
-    public Task WatchAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default)
+    public Task WatchAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default) => WatchUsersAsync(users, cancel);
+
+    /// <summary>Works like <see cref="WatchAsync"/>, and returns the names that the application's user directory does not know.</summary>
+    /// <inheritdoc cref="WatchAsync" path="/*[not(self::summary)]" />
+    public Task<IReadOnlyList<string>> WatchUsersAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(users);
-        return RunAsync(CommandKind.Watch, "", new() { Users = users }, cancel);
+        return FindAsync<IReadOnlyList<string>>(CommandKind.Watch, "", new() { Users = users }, cancel);
     }
 
     /// <summary>Completes when the node connected to has answered.</summary>
     /// <param name="cancel">Stops only the wait.</param>
     public Task PingAsync(CancellationToken cancel = default) => RunAsync(CommandKind.Ping, "", default, cancel);
+
+    private static IReadOnlyCollection<string> Limited(IReadOnlyCollection<string> users)
+    {
+        ArgumentNullException.ThrowIfNull(users);
+        return users.Count is >= 1 and <= ListMax
+            ? users
+            : throw new ArgumentException($"{users.Count} users; ask for 1 to {ListMax} at a time.", nameof(users));
+    }
 
     private static int Limited(int limit) =>
         limit is >= 1 and <= ListMax ? limit : throw new ArgumentOutOfRangeException(nameof(limit), limit, $"The limit is 1 to {ListMax}; ask several times.");

@@ -23,6 +23,7 @@ public sealed partial class ClusterClient : IAsyncDisposable
     private readonly TimeSpan _commandTimeout;
     private readonly TimeProvider _time;
     private readonly HttpClient? _http;
+    private readonly string _path;
 
     /// <summary>Creates a client without connecting it.</summary>
     /// <param name="options">The options. They are validated here, and all errors are reported at once.</param>
@@ -33,6 +34,7 @@ public sealed partial class ClusterClient : IAsyncDisposable
         options.Validate();
         _driver = new ClientDriver(options, this);
         (_givenUser, _commandTimeout, _time, _http) = (options.User ?? "", options.CommandTimeout, options.Time, options.Http);
+        _path = options.Path;
     }
 
     /// <summary>
@@ -135,6 +137,10 @@ public sealed partial class ClusterClient : IAsyncDisposable
     internal void Raise(IReadOnlyList<PersonStatus> people) => PeopleChanged?.Invoke(people);
 
     internal void RaiseRoomsChanged() => RoomsChanged?.Invoke();
+
+    /// <summary>Returns the time until the new token expires; null if it does not.</summary>
+    internal async Task<TimeSpan?> RenewAsync(string token, CancellationToken cancel) =>
+        (TimeSpan?)(await RunAsync(CommandKind.Renew, "", new() { AccessToken = token }, cancel).ConfigureAwait(false)).Found;
 
     /// <exception cref="ArgumentException">A text is none, or the command is longer than a frame may be.</exception>
     internal Task<Answer> RunAsync(CommandKind kind, string room, CommandFields fields, CancellationToken cancel) =>

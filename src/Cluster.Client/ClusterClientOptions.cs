@@ -17,6 +17,22 @@ public sealed record ClusterClientOptions
     public string? User { get; init; }
 
     /// <summary>
+    /// The path that the server passed to <c>MapClusterGateway</c>, <c>/ws</c> by default. It is appended to each host's path. A host
+    /// keeps its query; hosts that the server names get the first query in <see cref="Hosts"/>.
+    /// </summary>
+    public string Path { get; init; } = "/ws";
+
+    /// <summary>
+    /// Returns the bearer token, or an empty text for none. It is called before each connection attempt, and to renew the token on an
+    /// open connection after 80 % of its lifetime. Null, the default, sends no token.
+    /// </summary>
+    /// <remarks>
+    /// Before an attempt it has as much time as the host (<see cref="ConnectTimeout"/>), and for a renewal 10 s. If it fails or takes
+    /// longer, the attempt uses the earlier token, or fails if there is none. A failed renewal is retried with backoff.
+    /// </remarks>
+    public Func<CancellationToken, ValueTask<string>>? AccessToken { get; init; }
+
+    /// <summary>
     /// Called before each connection attempt, for headers, cookies, certificates or a proxy. The keep-alive is set already.
     /// </summary>
     public Action<ClientWebSocketOptions>? ConfigureSocket { get; init; }
@@ -81,6 +97,9 @@ public sealed record ClusterClientOptions
     /// <summary>The clock for time-outs and pauses; tests put in their own.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
+    /// <summary>Whether <see cref="SilenceWatch"/> enforces <see cref="SilenceLimit"/>, because the WebSocket cannot.</summary>
+    internal bool WatchesSilence { get; init; } = !ClientConnection.HasKeepAliveTimeout;
+
     /// <summary>The timers of the runtime take some 49 days; one that throws after a command was sent would leave its caller with neither an answer nor a time-out.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromDays(1);
 
@@ -93,6 +112,8 @@ public sealed record ClusterClientOptions
             faults.AddRange(from host in Hosts
                             where host is null || !host.IsAbsoluteUri || (host.Scheme != "http" && host.Scheme != "https")
                             select $"Hosts contains '{host}'; give an absolute address such as http://127.0.0.1:8080.");
+        if (Path is not ['/', ..] || Path.AsSpan().ContainsAny('?', '#'))
+            faults.Add($"Path is '{Path}'; give one that starts with a slash and has no query, such as /ws.");
         if (ConnectTimeout <= TimeSpan.Zero || ConnectTimeout > LongestWait) faults.Add($"ConnectTimeout is {ConnectTimeout}; give a time above zero, at most 1 day.");
         if (SilenceLimit < TimeSpan.FromMilliseconds(30) || SilenceLimit > LongestWait) faults.Add($"SilenceLimit is {SilenceLimit}; give 30 ms to 1 day.");
         if (UnansweredMax is < 1 or > 128) faults.Add($"UnansweredMax is {UnansweredMax}; give 1 to 128.");

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace ActorCluster.Client;
 
 /// <summary>What a command says besides its room (docs/client-protocol.md, "Commands"). Those that are null, and false ones, are no fields.</summary>
@@ -24,4 +26,7 @@ internal readonly record struct CommandFields
     public string? File { get; init; }
     public IReadOnlyList<string>? Files { get; init; }
     public ConferencePlan? Plan { get; init; }
+    public string? Type { get; init; }
+    public JsonElement? Data { get; init; }
+    public string? AccessToken { get; init; }
 }

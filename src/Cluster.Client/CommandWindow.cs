@@ -45,7 +45,7 @@ internal sealed class CommandWindow(int unansweredMax)
         Connection++;
         _lanes.Clear();
         _fills.Clear();
-        _unanswered.RemoveAll(c => c.Kind == CommandKind.Fill);
+        _unanswered.RemoveAll(c => c.Kind is CommandKind.Fill or CommandKind.Renew);
     }
 
     /// <summary>Ends everything; returns the commands that will never be answered.</summary>
@@ -79,7 +79,8 @@ internal sealed class CommandWindow(int unansweredMax)
     /// <summary>A command goes out now, or waits for a welcome or for its place among the unanswered.</summary>
     public void Submit(PendingCommand command, List<ClientEffect> effects)
     {
-        _waiting.Enqueue(command);
+        if (command.Kind == CommandKind.Renew) _fills.Enqueue(command); // Like a fill, it goes first and ends with its connection.
+        else _waiting.Enqueue(command);
         Advance(effects);
     }
 
@@ -158,9 +159,12 @@ internal sealed class CommandWindow(int unansweredMax)
     {
         if (_unanswered.Count == 0) return true;
         _quietTicks++;
-        if (_quietTicks == PingAfterTicks) effects.Add(new ClientEffect.Send(ClientFrames.Command(Ping, ++_lastId, prev: 0))); // Also where the window is full.
+        if (_quietTicks == PingAfterTicks) SendPing(effects);
         return _quietTicks < 2 * PingAfterTicks;
     }
+
+    /// <summary>Sends a ping whose reply nobody awaits, also where the window is full.</summary>
+    public void SendPing(List<ClientEffect> effects) => effects.Add(new ClientEffect.Send(ClientFrames.Command(Ping, ++_lastId, prev: 0)));
 
     public bool IsOpening(string room) => _unanswered.Exists(c => c.OpensRoom && c.Room == room);
 

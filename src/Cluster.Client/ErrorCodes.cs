@@ -129,6 +129,24 @@ public static class ErrorCodes
     /// <summary>Conferences: this kind of media is not allowed.</summary>
     public const string MediaNotAllowed = "MediaNotAllowed";
 
+    /// <summary>The sign-in has expired.</summary>
+    public const string Expired = "Expired";
+
+    /// <summary>The application's user directory does not know a user that the command names.</summary>
+    public const string UnknownUser = "UnknownUser";
+
+    /// <summary>The data takes more than 8,192 bytes as compact JSON.</summary>
+    public const string DataTooLarge = "DataTooLarge";
+
+    /// <summary>The data is nested more than 16 levels deep.</summary>
+    public const string DataTooDeep = "DataTooDeep";
+
+    /// <summary>A filter of the application rejected the message. The exception's message is the filter's reason.</summary>
+    public const string Filtered = "Filtered";
+
+    /// <summary>A filter of the application failed or took too long, so the message was rejected.</summary>
+    public const string FilterFailed = "FilterFailed";
+
     /// <summary>The client's own: no host welcomed the client.</summary>
     public const string Unreachable = "Unreachable";
 

@@ -7,6 +7,9 @@ public sealed record OwnRoom(string Room)
     /// <summary>The display title; empty if the room has none.</summary>
     public string Title { get; init; } = "";
 
+    /// <summary>The application's type of the room; empty for none.</summary>
+    public string Type { get; init; } = "";
+
     /// <summary>The user's role: <c>owner</c>, <c>moderator</c>, <c>member</c> or <c>guest</c>; empty where there are none.</summary>
     public string Role { get; init; } = "";
 

@@ -12,6 +12,7 @@ internal enum CommandKind
     Pin,
     Unpin,
     Do,
+    SetData,
     Schedule,
 
     // Those above take effect once and in order, those below are simply asked again.
@@ -29,6 +30,9 @@ internal enum CommandKind
     Status,
     Watch,
     Ping,
+    Info,
+    Users,
+    Renew,
 
     /// <summary>The session's own history question, which fills a gap. It ends with the connection: the next hello asks the same.</summary>
     Fill,

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace ActorCluster.Client;
 
 /// <summary>The kind of an item in a room's stream.</summary>
@@ -49,6 +51,9 @@ public enum RoomItemKind
     /// unpinned it.
     /// </summary>
     Pinned,
+
+    /// <summary>The room's type and data are <see cref="RoomItem.Type"/> and <see cref="RoomItem.Data"/> from now on.</summary>
+    Data,
 }
 
 /// <summary>One item of a room's stream. It covers the sequences <paramref name="From"/> to <paramref name="Seq"/>.</summary>
@@ -65,6 +70,8 @@ public readonly record struct RoomItem(
     long From, long Seq, RoomItemKind Kind, string User, string Text, DateTimeOffset At, int JoinedCount = 0, int LeftCount = 0, int Members = 0)
 {
     private static readonly IReadOnlyDictionary<string, IReadOnlyList<string>> NoReactions = new Dictionary<string, IReadOnlyList<string>>();
+
+    private readonly ComparableJson? _data;
 
     /// <summary>What was done, in items that are <see cref="RoomItemKind.Did"/>; null in all others.</summary>
     public ConferenceDeed? Deed { get; init; }
@@ -92,6 +99,18 @@ public readonly record struct RoomItem(
 
     /// <summary>Reacted and Pinned: the emoji or the pin was taken back.</summary>
     public bool IsTakenBack { get; init; }
+
+    /// <summary>Message, Created and Data: the application's type of the message or room; empty for none.</summary>
+    public string Type { get => field ?? ""; init => field = value is "" ? null : value; }
+
+    /// <summary>
+    /// Message, Created and Data: the application's JSON value; null for none. Edited: the message's new data; null if it is
+    /// unchanged. Items compare it by its compact JSON text.
+    /// </summary>
+    public JsonElement? Data { get => _data?.Value; init => _data = ComparableJson.Of(value); }
+
+    /// <summary>Messages: the server posted it, and <see cref="User"/> is empty.</summary>
+    public bool IsSystem { get; init; }
 }
 
 /// <summary>Items of one room, the next ones after those delivered before.</summary>

@@ -25,6 +25,9 @@ internal static class RoomItemReader
         var (act, whom, media) = ("", "", (List<string>?)null);
         Dictionary<string, IReadOnlyList<string>>? reactions = null;
         List<RoomFile>? files = null;
+        var type = "";
+        JsonElement? data = null;
+        var isSystem = false;
         while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
         {
             if (Is(ref json, "seq"u8)) seq = json.GetInt64();
@@ -46,6 +49,9 @@ internal static class RoomItemReader
             else if (Is(ref json, "off"u8)) off = json.GetBoolean();
             else if (Is(ref json, "reactions"u8)) reactions = ReadReactions(ref json);
             else if (Is(ref json, "files"u8)) files = ReadFiles(ref json);
+            else if (Is(ref json, "type"u8)) type = StringPool.Get(ref json);
+            else if (Is(ref json, "data"u8)) data = JsonElement.ParseValue(ref json);
+            else if (Is(ref json, "system"u8)) isSystem = json.GetBoolean();
             else json.Skip();
         }
         return new RoomItem(from == 0 ? seq : from, seq, kind, user, text ?? "", TimeOf(at), joined, left, members)
@@ -59,10 +65,13 @@ internal static class RoomItemReader
             Of = of,
             IsSuperseded = kind == RoomItemKind.Edited && text is null,
             IsTakenBack = off,
+            Type = type,
+            Data = data,
+            IsSystem = isSystem,
         };
     }
 
-    private static List<string> ReadTexts(ref Utf8JsonReader json)
+    public static List<string> ReadTexts(ref Utf8JsonReader json)
     {
         var texts = new List<string>();
         while (json.Read() && json.TokenType == JsonTokenType.String) texts.Add(StringPool.Get(ref json));
@@ -113,5 +122,6 @@ internal static class RoomItemReader
         : json.ValueTextEquals("deleted"u8) ? RoomItemKind.Deleted
         : json.ValueTextEquals("reacted"u8) ? RoomItemKind.Reacted
         : json.ValueTextEquals("pinned"u8) ? RoomItemKind.Pinned
+        : json.ValueTextEquals("data"u8) ? RoomItemKind.Data
         : RoomItemKind.Unknown;
 }

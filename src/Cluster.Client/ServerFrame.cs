@@ -8,6 +8,8 @@ namespace ActorCluster.Client;
 /// </summary>
 internal sealed class ServerFrame
 {
+    private const long ExpiryMaxMs = 100 * 365 * 86_400_000L; // A longer time would overflow a TimeSpan.
+
     private List<RoomItem> _items = [];
     private HashSet<string>? _online;
     private List<RoomMember>? _people;
@@ -15,6 +17,12 @@ internal sealed class ServerFrame
     private List<PersonStatus> _statuses = [];
     private List<FoundMessage>? _found;
     private ConferenceState? _state;
+    private List<string>? _unknown;
+    private List<UserDescription>? _profiles;
+    private string _title = "";
+    private string _topic = "";
+    private string _type = "";
+    private JsonElement? _data;
 
     public string Op { get; private set; } = "";
     public long Id { get; private set; }
@@ -53,6 +61,9 @@ internal sealed class ServerFrame
     /// <summary>Below 0 if the frame has none.</summary>
     public int SpreadMs { get; private set; }
 
+    /// <summary>The time until the sign-in expires; null if the frame has none.</summary>
+    public TimeSpan? ExpiresIn { get; private set; }
+
     /// <summary>What a command of that kind gave, where that is more than a sequence; else null.</summary>
     public object? FoundBy(CommandKind kind) => kind switch
     {
@@ -62,7 +73,11 @@ internal sealed class ServerFrame
         CommandKind.Members => _people ?? [],
         CommandKind.Attach or CommandKind.File => Url,
         CommandKind.Rooms => _rooms ?? [],
-        CommandKind.Presence => _online ?? [],
+        CommandKind.Presence => new PresenceReport(_online ?? [], _unknown ?? []),
+        CommandKind.Watch => _unknown ?? [],
+        CommandKind.Users => _profiles ?? [],
+        CommandKind.Info => new RoomDetails { Title = _title, Topic = _topic, Type = _type, Data = _data, Members = Members, Head = Head },
+        CommandKind.Renew => ExpiresIn,
         CommandKind.State => (_state ?? new ConferenceState()) with { Seq = Head },
         _ => null,
     };
@@ -105,6 +120,11 @@ internal sealed class ServerFrame
         Token = null;
         After = null;
         AtUnixMs = 0;
+        ExpiresIn = null;
+        _title = _topic = _type = "";
+        _data = null;
+        _unknown = null;
+        _profiles = null;
         (_online, _people, _rooms, _found, _state) = (null, null, null, null, null);
         Id = Seq = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
         AfterMs = SpreadMs = -1;
@@ -147,6 +167,13 @@ internal sealed class ServerFrame
         else if (Is(ref json, "hosts"u8)) ReadHosts(ref json);
         else if (Is(ref json, "limits"u8)) ReadLimits(ref json);
         else if (Is(ref json, "spreadMs"u8) || Is(ref json, "ms"u8)) SpreadMs = json.GetInt32();
+        else if (Is(ref json, "expiresInMs"u8)) ExpiresIn = TimeSpan.FromMilliseconds(Math.Clamp(json.GetDouble(), 0, ExpiryMaxMs));
+        else if (Is(ref json, "unknown"u8)) _unknown = RoomItemReader.ReadTexts(ref json);
+        else if (Is(ref json, "profiles"u8)) ReadProfiles(ref json);
+        else if (Is(ref json, "title"u8)) _title = json.GetString() ?? "";
+        else if (Is(ref json, "topic"u8)) _topic = json.GetString() ?? "";
+        else if (Is(ref json, "type"u8)) _type = json.GetString() ?? "";
+        else if (Is(ref json, "data"u8)) _data = JsonElement.ParseValue(ref json);
         else json.Skip();
     }
 
@@ -186,6 +213,7 @@ internal sealed class ServerFrame
                 if (RoomAddress.TryRead(ref json) is { } name) room = room with { Room = name };
                 else if (Is(ref json, "title"u8)) room = room with { Title = json.GetString() ?? "" };
                 else if (Is(ref json, "role"u8)) room = room with { Role = StringPool.Get(ref json) };
+                else if (Is(ref json, "type"u8)) room = room with { Type = StringPool.Get(ref json) };
                 else if (Is(ref json, "invited"u8)) room = room with { IsInvited = json.GetBoolean() };
                 else if (Is(ref json, "since"u8)) room = room with { Since = json.GetInt64() };
                 else if (Is(ref json, "head"u8)) room = room with { Head = json.GetInt64() };
@@ -230,6 +258,23 @@ internal sealed class ServerFrame
                 else json.Skip();
             }
             _statuses.Add(person);
+        }
+    }
+
+    private void ReadProfiles(ref Utf8JsonReader json)
+    {
+        _profiles = [];
+        while (json.Read() && json.TokenType == JsonTokenType.StartObject)
+        {
+            var profile = new UserDescription("", "");
+            while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
+            {
+                if (Is(ref json, "user"u8)) profile = profile with { User = StringPool.Get(ref json) };
+                else if (Is(ref json, "displayName"u8)) profile = profile with { DisplayName = json.GetString() ?? "" };
+                else if (Is(ref json, "avatarUrl"u8)) profile = profile with { AvatarUrl = json.GetString() };
+                else json.Skip();
+            }
+            _profiles.Add(profile);
         }
     }
 

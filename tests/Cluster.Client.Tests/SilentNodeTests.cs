@@ -41,6 +41,24 @@ public class SilentNodeTests
         Assert.Equal((4, 0), (await saying.WaitAsync(Limit, Cancel), client.FailOvers));
     }
 
+    [Fact]
+    public async Task Without_a_keep_alive_timeout_an_idle_node_is_pinged_and_left_once_it_stays_silent()
+    {
+        await using var a = await SocketServer.StartAsync("a");
+        var limit = TimeSpan.FromSeconds(2);
+        await using var client = new ClusterClient(new() { Hosts = [a.Address], WatchesSilence = true, SilenceLimit = limit });
+        var lost = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        client.ConnectionChanged += change =>
+        {
+            if (change is ConnectionChange.Lost(var reason)) lost.TrySetResult(reason);
+        };
+        var server = await client.ConnectToAsync(a);
+        Assert.Equal("ping", (string?)(await server.ReadAsync())["cmd"]);
+        await server.SendAsync("""{"op":"ok","id":1}""");
+        Assert.Equal("ping", (string?)(await server.ReadAsync())["cmd"]);
+        Assert.Contains("SilenceLimit", await lost.Task.WaitAsync(Limit, Cancel));
+    }
+
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -15,7 +15,7 @@ internal sealed class SocketServer : IAsyncDisposable
     private readonly WebApplication _app;
     private readonly Channel<ServerSide> _accepted = Channel.CreateUnbounded<ServerSide>();
 
-    private SocketServer(string name)
+    private SocketServer(string name, string path)
     {
         Name = name;
         var builder = WebApplication.CreateSlimBuilder();
@@ -23,16 +23,19 @@ internal sealed class SocketServer : IAsyncDisposable
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         _app = builder.Build();
         _app.UseWebSockets();
-        _app.Map("/ws", AcceptAsync);
+        _app.Map(path, AcceptAsync);
     }
 
     public string Name { get; }
 
+    /// <summary>The HTTP status with which upgrades are rejected; null accepts them.</summary>
+    public int? RejectsWith { get; set; }
+
     public Uri Address => new(_app.Urls.Single());
 
-    public static async Task<SocketServer> StartAsync(string name)
+    public static async Task<SocketServer> StartAsync(string name, string path = "/ws")
     {
-        var server = new SocketServer(name);
+        var server = new SocketServer(name, path);
         await server._app.StartAsync(TestContext.Current.CancellationToken);
         return server;
     }
@@ -44,8 +47,16 @@ internal sealed class SocketServer : IAsyncDisposable
 
     private async Task AcceptAsync(HttpContext context)
     {
+        if (RejectsWith is { } status)
+        {
+            context.Response.StatusCode = status;
+            return;
+        }
         using var socket = await context.WebSockets.AcceptWebSocketAsync();
-        var side = new ServerSide(this, socket, context.Request.Query["user"].ToString());
+        var side = new ServerSide(this, socket, context.Request.Query["user"].ToString())
+        {
+            Authorization = context.Request.Headers.Authorization.ToString(),
+        };
         await _accepted.Writer.WriteAsync(side);
         await side.Over;
     }
@@ -70,6 +81,8 @@ internal sealed class ServerSide(SocketServer server, WebSocket socket, string u
     private readonly TaskCompletionSource _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public string User { get; } = user;
+
+    public string Authorization { get; init; } = "";
 
     public Task Over => _over.Task;
 

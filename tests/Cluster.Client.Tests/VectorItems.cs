@@ -14,7 +14,7 @@ internal static class VectorItems
         Joined joined => With(new() { ["seq"] = joined.Seq, ["members"] = joined.Members },
             ("head", joined.Head == joined.Seq ? null : joined.Head), ("after", joined.After == joined.Seq ? null : joined.After)),
         HistoryPage page => With(new() { ["items"] = Plain(page.Items), ["head"] = page.Head, ["stale"] = page.IsStale }, ("begins", Said(page.Begins))),
-        IReadOnlySet<string> online => new() { ["online"] = new JsonArray([.. online.Order(StringComparer.Ordinal).Select(u => (JsonNode)u)]) },
+        PresenceReport { Online: var online } => new() { ["online"] = new JsonArray([.. online.Order(StringComparer.Ordinal).Select(u => (JsonNode)u)]) },
         IReadOnlyList<RoomMember> members => new() { ["members"] = new JsonArray([.. members.Select(m => new JsonObject { ["user"] = m.User, ["role"] = m.Role })]) },
         IReadOnlyList<OwnRoom> rooms => new() { ["rooms"] = new JsonArray([.. rooms.Select(Plain)]) },
         string url => new() { ["url"] = url },

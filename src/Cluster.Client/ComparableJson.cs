@@ -1,0 +1,34 @@
+using System.Buffers;
+using System.Text.Json;
+
+namespace ActorCluster.Client;
+
+/// <summary>A JSON value that records compare by its compact text. <see cref="JsonElement"/> itself compares by identity.</summary>
+internal sealed class ComparableJson : IEquatable<ComparableJson>
+{
+    private ComparableJson(JsonElement value) => Value = value;
+
+    public JsonElement Value { get; }
+
+    /// <summary>Null for no value and for JSON's null. The result outlives the value's document.</summary>
+    public static ComparableJson? Of(JsonElement? value) =>
+        value is { ValueKind: not (JsonValueKind.Undefined or JsonValueKind.Null) } given ? new ComparableJson(given.Clone()) : null;
+
+    public bool Equals(ComparableJson? other) => other is not null && Compact().SequenceEqual(other.Compact());
+
+    public override bool Equals(object? obj) => Equals(obj as ComparableJson);
+
+    public override int GetHashCode()
+    {
+        var hash = new HashCode();
+        hash.AddBytes(Compact());
+        return hash.ToHashCode();
+    }
+
+    private ReadOnlySpan<byte> Compact()
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(buffer)) Value.WriteTo(json);
+        return buffer.WrittenSpan;
+    }
+}

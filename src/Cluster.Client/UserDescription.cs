@@ -1,0 +1,7 @@
+namespace ActorCluster.Client;
+
+/// <summary>How to show a user. Treat all values as text, never as HTML.</summary>
+/// <param name="User">The user's id, as in items and commands.</param>
+/// <param name="DisplayName">The name to show. It need not be unique.</param>
+/// <param name="AvatarUrl">The URL of the user's picture; null for none.</param>
+public sealed record UserDescription(string User, string DisplayName, string? AvatarUrl = null);
