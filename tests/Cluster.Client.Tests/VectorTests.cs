@@ -30,7 +30,10 @@ public class VectorTests
         Assert.NotEmpty(await NodeScript.RunAsync("browser.mjs", NodeScript.Browser("actor-cluster-client.js")));
 
     [Fact]
-    public async Task The_chat_page_reads_again_after_a_rewind() => Assert.NotEmpty(await NodeScript.RunAsync("page.mjs", NodeScript.Browser("chat-rooms.js")));
+    public async Task The_browser_client_sends_tokens_and_data() => Assert.NotEmpty(await NodeScript.RunAsync("integration.mjs"));
+
+    [Fact]
+    public async Task The_chat_page_reads_again_after_a_rewind() => Assert.NotEmpty(await NodeScript.RunAsync("page.mjs", NodeScript.Page("chat-rooms.js")));
 
     [Fact]
     public async Task The_browsers_conference_follows_its_people_and_chooses_whom_it_receives() =>

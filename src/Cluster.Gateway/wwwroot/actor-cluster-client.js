@@ -11,6 +11,7 @@
 
 import { ClusterClientError, upload } from './actor-cluster-files.js';
 import { ClientSession, conferenceKey } from './actor-cluster-session.js';
+import { AccessTokens, subprotocolsOf } from './actor-cluster-tokens.js';
 
 export { ClusterClientError } from './actor-cluster-files.js';
 export { ClientSession, addressOf, conferenceKey, directRoom, privateRoom } from './actor-cluster-session.js';
@@ -23,6 +24,7 @@ const given = fields => Object.fromEntries(Object.entries(fields).filter(([, val
 export class ClusterClient {
   #session;
   #options;
+  #tokens;
   #socket = null;
   #ended = null;
   #connecting = null;
@@ -39,11 +41,15 @@ export class ClusterClient {
    * hosts: addresses ('http://h:8080') in fail-over order; a path counts, as behind a proxy. user: sent as ?user=, where the server
    * believes it. newestMax: 0 to 500, how many items of a room are told at most after a time without a connection (see onSkipped).
    * WebSocket: the class to use, for where there is no global one. The rest has defaults.
+   * accessToken: returns the token before each connection attempt and for renewals. path: the gateway's, appended to each host.
    */
-  constructor({ user = null, WebSocket = globalThis.WebSocket, ...session }) {
+  constructor({ user = null, accessToken = null, path = '/ws', WebSocket = globalThis.WebSocket, ...session }) {
     if (!WebSocket) throw new TypeError('There is no WebSocket here; pass a class as the option WebSocket.');
+    if (!/^\/[^?#]*$/.test(path))
+      throw new TypeError(`path is '${path}'; give one that starts with a slash and has no query, such as /ws.`);
     this.#session = new ClientSession(session);
-    this.#options = { user, WebSocket };
+    this.#options = { user, WebSocket, path: path.replace(/(.)\/+$/, '$1') };
+    this.#tokens = accessToken === null ? null : new AccessTokens(accessToken);
     /** (room, items): in order, each item once. Items are {from, seq, kind, user, text, at, …}, as docs/client-protocol.md has them. */
     this.onItems = () => {};
     /** (room, after): what lies between the last item and this one was left out; history() has it. Only where newestMax is given. */
@@ -84,7 +90,13 @@ export class ClusterClient {
   }
 
   /** {seq}: makes a room, the user its owner. */
-  create(room, { title, topic } = {}) { return this.#run('create', room, given({ title, topic })); }
+  create(room, { title, topic, type, data } = {}) { return this.#run('create', room, given({ title, topic, type, data })); }
+
+  /** {seq}: replaces the room's type and data; what is absent is cleared. */
+  setData(room, { type, data } = {}) { return this.#run('setData', room, given({ type, data })); }
+
+  /** {title, topic, type, data, members, head} of a chat room; `members` is their number. */
+  info(room) { return this.#run('info', room); }
 
   /**
    * {seq, members, head, after}: the user becomes a member, at `seq`; there are so many after item `head`. Items behind `after` follow, some
@@ -96,7 +108,9 @@ export class ClusterClient {
   leave(room) { return this.#run('leave', room); }
 
   /** {seq} of the message, which comes in the stream as well. reply: the seq of the message that it answers. files: 10 at most, as attach() gave them. */
-  say(room, text, { reply, files = [] } = {}) { return this.#run('say', room, { text, ...given({ reply }), ...(files.length > 0 && { files: files.map(f => f.id) }) }); }
+  say(room, text, { reply, files = [], type, data } = {}) {
+    return this.#run('say', room, { text, ...given({ reply, type, data }), ...(files.length > 0 && { files: files.map(f => f.id) }) });
+  }
 
   /** {id, name, type, bytes}: brings a File, or a Blob with a name, to a room; within a day a message of the user there may carry it. */
   attach(room, file, { name = file.name, signal } = {}) { return upload(() => this.#addressOf('attach', room, { name, bytes: file.size }), file, () => this.#stay.signal, signal); }
@@ -104,8 +118,8 @@ export class ClusterClient {
   /** Where a file of a message is, for a minute: for an <img>, a link or fetch(). */
   file(room, id) { return this.#addressOf('file', room, { file: id }); }
 
-  /** {seq} of the change. `seq` is that of the user's own message. */
-  edit(room, seq, text) { return this.#run('edit', room, { seq, text }); }
+  /** {seq} of the change. `seq` is that of the user's own message. Without `data` the message keeps its data. */
+  edit(room, seq, text, { data } = {}) { return this.#run('edit', room, { seq, text, ...given({ data }) }); }
 
   /** {seq} of the change. */
   delete(room, seq) { return this.#run('delete', room, { seq }); }
@@ -145,7 +159,13 @@ export class ClusterClient {
   /** {rooms: [{room, title, role, invited, since, head, read, unread, at}]}: what the user is in or invited to. */
   rooms() { return this.#run('rooms', ''); }
 
-  /** {online}: the set of those users who are connected to any node. */
+  /** {profiles: [{user, displayName, avatarUrl}]} of 1 to 500 users; unknown users are left out. */
+  users(users) { return this.#run('users', '', { users }); }
+
+  /** {profiles}: searches the application's user directory. */
+  searchUsers(text, { limit = 20 } = {}) { return this.#run('users', '', { text, limit }); }
+
+  /** {online, unknown}: the set of those users who are connected to any node, and the names that no user has. */
   presence(users) { return this.#run('presence', '', { users }); }
 
   /** Whether the user wants to be spoken to: available, away, busy, doNotDisturb or invisible, with a line of text, on all of his devices. */
@@ -187,20 +207,32 @@ export class ClusterClient {
 
   #dial() {
     const { host, pauseMs, randomMs, limitMs } = this.#session.nextHost();
-    this.#after(pauseMs + Math.random() * randomMs, () => this.#open(host, limitMs));
+    this.#after(pauseMs + Math.random() * randomMs, () => (this.#tokens ? this.#openWithToken(host, limitMs) : this.#open(host, limitMs)));
   }
 
-  #open(host, limitMs) {
-    const { user, WebSocket } = this.#options;
+  #openWithToken(host, limitMs) {
+    if (this.#session.hosts.isDowngrade(host)) {
+      this.#lost(null, `${host} is not encrypted, unlike the given hosts, so it does not get the access token.`);
+      return;
+    }
+    this.#tokens.forAttempt(limitMs).then(({ token, isEarlier }) => {
+      this.#session.usesEarlierToken = isEarlier;
+      if (!this.#ended) this.#open(host, limitMs, token);
+    }, error => this.#lost(null, `The accessToken callback failed: ${error?.message ?? error}`));
+  }
+
+  #open(host, limitMs, token = '') {
+    const { user, WebSocket, path } = this.#options;
     const address = new URL(host);
-    address.pathname = address.pathname.replace(/\/*$/, '/ws');
+    address.pathname = address.pathname.replace(/\/*$/, () => path);
     address.search = address.hash = '';
     this.#address = address.href;
+    address.search = this.#session.hosts.queryOf(host);
     address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:';
     if (user !== null) address.searchParams.set('user', user);
     let socket;
     try {
-      socket = new WebSocket(address.href);
+      socket = token ? new WebSocket(address.href, subprotocolsOf(token)) : new WebSocket(address.href);
     } catch (error) {
       this.#lost(null, `${host} cannot be connected to from here: ${error.message}`); // Such as http from a page of https; another host may do.
       return;
@@ -241,6 +273,7 @@ export class ClusterClient {
   #lost(socket, reason) {
     if (this.#socket !== socket || this.#ended) return;
     this.#socket = null;
+    this.#tokens?.stop();
     if (socket) {
       socket.onclose = null;
       socket.close();
@@ -293,6 +326,7 @@ export class ClusterClient {
       else if (effect.tell) {
         if (effect.tell.state === 'connected') {
           this.#connecting.resolve();
+          this.#tokens?.keepRenewed(this.#session.expiresInMs, accessToken => this.#run('renew', '', { accessToken }));
           if (this.#stayedAt !== this.node) {
             this.#stay.abort();
             [this.#stay, this.#stayedAt] = [new AbortController(), this.node];
@@ -332,6 +366,7 @@ export class ClusterClient {
     if (this.#ended) return;
     this.#ended = new ClusterClientError(code, message, options);
     this.#socket = null;
+    this.#tokens?.stop();
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers.clear();
     for (const command of this.#session.end()) command.reject(this.#ended);

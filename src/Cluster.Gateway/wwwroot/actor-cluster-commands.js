@@ -4,8 +4,10 @@
 import { addressOf, fieldOf, itemOf, roomOf } from './actor-cluster-rooms.js';
 
 /** These take effect once and in order; all others are simply asked again. */
-const ORDERED = new Set(['create', 'join', 'leave', 'say', 'edit', 'delete', 'react', 'pinMessage', 'unpinMessage', 'do', 'schedule']);
-const ROOMLESS = new Set(['presence', 'rooms', 'status', 'watch', 'ping']);
+const ORDERED = new Set([
+  'create', 'join', 'leave', 'say', 'edit', 'delete', 'react', 'pinMessage', 'unpinMessage', 'do', 'schedule', 'setData',
+]);
+const ROOMLESS = new Set(['presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew']);
 const isOrdered = command => ORDERED.has(command.kind);
 const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (kind === 'search' && room === ''); // All of one's own are looked through.
 export const opensRoom = command => command.kind === 'create' || command.kind === 'join';
@@ -41,7 +43,7 @@ export class CommandWindow {
     this.connection++;
     this.lanes.clear();
     this.fills = [];
-    this.unanswered = this.unanswered.filter(c => c.kind !== 'fill');
+    this.unanswered = this.unanswered.filter(c => c.kind !== 'fill' && c.kind !== 'renew');
   }
 
   /** Ends everything; returns the commands that will never be answered. */
@@ -61,12 +63,13 @@ export class CommandWindow {
 
   submit(command, effects) {
     Object.assign(command, { id: 0, sent: false, refusals: 0 });
-    const fault = this.faultOf(command);
+    const fault = copyData(command) ?? this.faultOf(command);
     if (fault) {
       effects.push({ complete: command, answer: fault });
       return;
     }
-    this.waiting.push(command);
+    if (command.kind === 'renew') this.fills.push(command); // Like a fill, it goes first and ends with its connection.
+    else this.waiting.push(command);
     this.advance(effects);
   }
 
@@ -76,10 +79,10 @@ export class CommandWindow {
     if (!isRoomless(command) && !(typeof room === 'string' && addressOf(room).name))
       return { code: 'BadRoomName', message: `The command '${kind}' has ${JSON.stringify(room)} for its room; name one.` };
     const isBad = value => value === undefined || value === null || (typeof value === 'number' && !(Number.isSafeInteger(value) && value >= 0));
-    const bad = Object.keys(fields).find(name => isBad(fields[name]));
+    const bad = Object.keys(fields).find(name => name !== 'data' && isBad(fields[name]));
     if (bad) return { code: 'BadCommand', message: `The command '${kind}' has ${fields[bad]} for '${bad}'; give a text, or a whole number from 0.` };
     const frame = frameOf(command);
-    if (Object.values(frame).flat().some(value => /\p{Surrogate}/u.test(value)))
+    if (Object.values({ ...frame, data: '' }).flat().some(value => /\p{Surrogate}/u.test(value)))
       return { code: 'BadCommand', message: `The command '${kind}' holds half of a surrogate pair, which is no text; repair it with toWellFormed(), or cut texts between characters.` };
     const bytes = new TextEncoder().encode(JSON.stringify(frame)).length;
     if (bytes + HEAD_BYTES_MAX > this.frameBytesMax)
@@ -169,6 +172,26 @@ export class CommandWindow {
   }
 }
 
+/** Replaces `data` by a copy, so that a retry sends the same value whatever the caller does to theirs. Returns why it cannot, or null. */
+function copyData({ kind, fields }) {
+  if (fields.data === undefined) return null;
+  const check = (key, value) => {
+    if ([key, value].some(text => typeof text === 'string' && /\p{Surrogate}/u.test(text)))
+      throw new Error('it holds half of a surrogate pair.');
+    return value;
+  };
+  try {
+    fields.data = JSON.parse(JSON.stringify(fields.data, check) ?? 'null');
+    if (fields.data === null) throw new Error('it is null in JSON; leave it out instead.');
+    return null;
+  } catch (error) {
+    return { code: 'BadCommand', message: `The data of the command '${kind}' cannot be sent: ${error.message}` };
+  }
+}
+
+/** The time until the sign-in expires, from a welcome or the reply to a renewal; null for never. */
+export const expiryOf = frame => (Number.isFinite(frame.expiresInMs) ? frame.expiresInMs : null);
+
 /** A command's frame but for what is put before it at each sending: op, id and prev. */
 function frameOf(command) {
   const { kind, room, fields } = command;
@@ -187,7 +210,14 @@ export function answerOf({ kind }, frame) {
     case 'attach':
     case 'file': return { url: frame.url ?? '' };
     case 'rooms': return { rooms: (frame.rooms ?? []).map(ownRoomOf) };
-    case 'presence': return { online: new Set(frame.online ?? []) };
+    case 'presence': return { online: new Set(frame.online ?? []), unknown: frame.unknown ?? [] };
+    case 'watch': return { seq, unknown: frame.unknown ?? [] };
+    case 'users': return { profiles: frame.profiles ?? [] };
+    case 'renew': return { expiresInMs: expiryOf(frame) };
+    case 'info': return {
+      title: frame.title ?? '', topic: frame.topic ?? '', type: frame.type ?? '', members: frame.members ?? 0, head: frame.head ?? 0,
+      ...(frame.data !== undefined && { data: frame.data }),
+    };
     case 'state': return { seq: frame.head ?? 0, iceServers: frame.iceServers ?? [], ...frame.state };
     case 'publish':
     case 'subscribe': return { sdp: frame.sdp ?? null, new: frame.new === true, sections: frame.sections ?? [] };
@@ -196,6 +226,6 @@ export function answerOf({ kind }, frame) {
 }
 
 const ownRoomOf = raw => ({
-  room: roomOf(raw), title: raw.title ?? '', role: raw.role ?? '', invited: raw.invited === true,
+  room: roomOf(raw), title: raw.title ?? '', role: raw.role ?? '', invited: raw.invited === true, type: raw.type ?? '',
   since: raw.since ?? 0, head: raw.head ?? 0, read: raw.read ?? 0, unread: raw.unread ?? 0, at: raw.at ?? 0,
 });

@@ -72,7 +72,7 @@ export class Conference {
     await this.#calls.leave();
   }
 
-  say(text) { return this.#calls.say({ text }); }
+  say(text, { type, data } = {}) { return this.#calls.say({ text, type, data }); }
 
   /** start, end, lock, unlock, admit, remove, host, unhost, mute, unmute, hand, unhand, or send with what is sent from now on. */
   do(act, { whom, media } = {}) { return this.#calls.do({ act, ...(whom && { whom }), ...(media && { media }) }); }

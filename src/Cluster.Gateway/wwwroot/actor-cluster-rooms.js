@@ -43,6 +43,9 @@ export const itemOf = raw => ({
   ...(raw.of && { of: raw.of, off: raw.off === true }),
   ...(raw.kind === 'edited' && { text: raw.text ?? null }), // null: another change followed, which has an item of its own.
   ...(raw.act && { act: raw.act, whom: raw.whom ?? '', media: raw.media ?? [] }),
+  ...(raw.type && { type: raw.type }),
+  ...(raw.data !== undefined && { data: raw.data }),
+  ...(raw.system === true && { system: true }),
   ...(raw.kind === 'placed' && { node: raw.node ?? null }),
 });
 

@@ -2,7 +2,7 @@
 // delivered, how commands end. Knows no clock, no chance, no socket and no page; `actor-cluster-client.js` does what it wants. The .NET
 // client has the same two halves under the same names, and both are checked against docs/client-vectors/.
 
-import { CommandWindow, answerOf, opensRoom } from './actor-cluster-commands.js';
+import { CommandWindow, answerOf, expiryOf, opensRoom } from './actor-cluster-commands.js';
 import { RoomStreams, roomOf } from './actor-cluster-rooms.js';
 
 export { addressOf, conferenceKey, directRoom, privateRoom } from './actor-cluster-rooms.js';
@@ -63,6 +63,15 @@ class HostList {
     return this.given.find(g => HostList.key(g) === key) ?? this.given.find(g => new URL(g).origin === key) ?? host;
   }
 
+  /** A given host keeps its query. A host that the server named without one gets the first query that was given. */
+  queryOf(host) {
+    const candidates = this.given.includes(host) ? [host] : [host, ...this.given];
+    return candidates.map(candidate => new URL(candidate).search).find(query => query !== '') ?? '';
+  }
+
+  /** Whether a host is reached without TLS although all given hosts have it. */
+  isDowngrade(host) { return new URL(host).protocol !== 'https:' && this.given.every(g => new URL(g).protocol === 'https:'); }
+
   /** Nodes behind one proxy differ by their paths. */
   static key(host) {
     const url = new URL(host);
@@ -90,6 +99,7 @@ export class ClientSession {
     this.rooms = new RoomStreams(this.commands, options);
     Object.assign(this, { connectRoundsMax, phase: 'down', token: null, fatalCode: '', welcomedNow: false, welcomedAt: 0 });
     Object.assign(this, { spreadMs: 0, wasWelcomed: false, clientId: '', node: '', user: '', failOvers: 0 });
+    Object.assign(this, { expiresInMs: null, lastBye: null, usesEarlierToken: false });
   }
 
   get isUp() { return this.phase === 'up'; }
@@ -116,6 +126,8 @@ export class ClientSession {
     this.rooms.interrupt();
     if (this.clientId !== '' && this.fatalCode !== 'NoUser') return;
     if (this.fatalCode) effects.push({ giveUp: this.fatalCode, message: `${this.hosts.current} refused this client: ${reason}` });
+    else if (this.hosts.rounds >= this.connectRoundsMax && this.lastBye === 'Expired')
+      effects.push({ giveUp: 'Expired', message: `The sign-in had expired in ${this.connectRoundsMax} rounds; supply a current one.` });
     else if (this.hosts.rounds >= this.connectRoundsMax)
       effects.push({ giveUp: 'Unreachable', message: `No host welcomed this client in ${this.connectRoundsMax} rounds; the last, ${this.hosts.current}, failed with: ${reason}` });
   }
@@ -186,6 +198,7 @@ export class ClientSession {
     Object.assign(this, { phase: 'up', welcomedNow: true, welcomedAt: nowMs, clientId: frame.client, node: frame.node ?? '' });
     this.user = frame.user ?? this.user;
     this.token = frame.token ?? this.token;
+    this.expiresInMs = expiryOf(frame);
     this.takeSpread(frame.spreadMs);
     this.takeHosts(frame);
     effects.push({ tell: { state: 'connected', node: this.node, resumed: Boolean(frame.resumed) } });
@@ -204,6 +217,11 @@ export class ClientSession {
   }
 
   bye(frame, effects) {
+    this.lastBye = frame.code;
+    if (frame.code === 'NoUser' && this.usesEarlierToken) { // Not final: the callback may work again.
+      this.disconnect('The accessToken callback failed, and the server rejected the earlier token.', effects);
+      return;
+    }
     if (frame.code === 'BadToken' && this.token !== null) {
       this.token = null; // The next hello, to the same host, asks for a new client id.
       this.hosts.stay();

@@ -61,7 +61,8 @@ export function pendingLine({ text, at, reply, files }, me, answered) {
   return line;
 }
 
-function headOf({ user, at }) {
+function headOf({ user: author, at }) {
+  const user = author || 'System';
   const [head, initial] = [element('span', '', 'head'), element('span', [...user][0].toUpperCase(), 'initial')];
   initial.ariaHidden = 'true';
   initial.style.setProperty('--hue', [...user].reduce((sum, character) => (sum * 31 + character.codePointAt(0)) % 360, 0));
@@ -87,7 +88,7 @@ function textOf(text) {
 function quoteOf(message, show = null) {
   const quote = show ? button('', show, 'quote') : element('span', '', 'quote');
   quote.append('↪ ');
-  if (message?.kind === 'message' && !message.deleted) quote.append(apart(message.user), ': ', apart(message.text.length > 80 ? `${message.text.slice(0, 80).toWellFormed()}…` : message.text));
+  if (message?.kind === 'message' && !message.deleted) quote.append(apart(message.user || 'System'), ': ', apart(message.text.length > 80 ? `${message.text.slice(0, 80).toWellFormed()}…` : message.text));
   else quote.append('an earlier message');
   return quote;
 }
@@ -108,7 +109,7 @@ function deedsOf(item, me, role, deeds) {
   const all = element('span', '', 'deeds');
   const add = (label, name, act) => {
     const made = button(label, act);
-    made.ariaLabel = `${name}: message by ${item.user}`;
+    made.ariaLabel = `${name}: message by ${item.user || 'System'}`;
     made.title = name;
     all.append(made);
   };
@@ -123,7 +124,7 @@ function noteOf({ kind, user, act, whom, text, joined, left, members, off }) {
   const note = element('span', '', 'note');
   if (kind === 'digest') note.textContent = `${joined} joined, ${left} left; ${members} members`;
   else if (act === 'remove' && whom === user) note.append(apart(user), ' declined the invitation');
-  else note.append(apart(user), ` ${{ created: 'made the room', joined: 'joined', left: 'left', pinned: off ? 'unpinned a message' : 'pinned a message' }[kind] ?? ACTS[act] ?? 'changed something'}`);
+  else note.append(apart(user || 'System'), ` ${{ created: 'made the room', data: "changed the room's data", joined: 'joined', left: 'left', pinned: off ? 'unpinned a message' : 'pinned a message' }[kind] ?? ACTS[act] ?? 'changed something'}`);
   if (whom && whom !== user) note.append(' ', apart(whom));
   if (text) note.append(' ', apart(`“${text}”`));
   return note;

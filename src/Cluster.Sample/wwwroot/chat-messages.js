@@ -160,7 +160,7 @@ export class Messages {
   #say({ user, text }) {
     const { heard } = this.#parts;
     const line = element('p');
-    line.append(apart(user), ': ', apart(text));
+    line.append(apart(user || 'System'), ': ', apart(text));
     heard.append(line);
     if (heard.childElementCount > HEARD_MAX) heard.firstElementChild.remove();
   }

@@ -15,7 +15,7 @@ export function notify(room, item, me) {
   if (!document.hidden || $('status').value === 'doNotDisturb') return;
   if (!isThere || Notification.permission !== 'granted' || (room.kind !== 'direct' && !isFor(item.text, me))) return;
   try {
-    new Notification(`${item.user} in ${room.label}`, { body: item.text, tag: room.key });
+    new Notification(`${item.user || 'System'} in ${room.label}`, { body: item.text, tag: room.key });
   } catch {
     // Some phones let only installed pages do that.
   }

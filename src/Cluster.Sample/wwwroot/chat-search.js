@@ -58,7 +58,7 @@ function entryOf(label, item, words, choose) {
   const [entry, choice, where] = [element('li'), button('', choose), element('span', '', 'note')];
   const when = timeOf(item.at);
   when.textContent = new Date(item.at).toLocaleDateString();
-  where.append(apart(label), ' · ', apart(item.user), ' · ', when);
+  where.append(apart(label), ' · ', apart(item.user || 'System'), ' · ', when);
   choice.append(where, partOf(item.text, words));
   entry.append(choice);
   return entry;

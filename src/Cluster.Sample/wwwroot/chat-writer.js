@@ -104,7 +104,7 @@ export class Writer {
     if (next?.edit) $('text').value = next.edit.text;
     else if (wasEdit && this.#room) $('text').value = this.#draft(this.#room);
     if (!next) return;
-    $('context').firstElementChild.replaceChildren(...(next.edit ? ['You edit a message.'] : ['Reply to ', apart(next.answer.user)]));
+    $('context').firstElementChild.replaceChildren(...(next.edit ? ['You edit a message.'] : ['Reply to ', apart(next.answer.user || 'System')]));
     this.#grow();
     $('text').focus();
   }

@@ -213,7 +213,7 @@ function press(id, isPressed, pressed, released) {
 function lineOf(item) {
   const line = element('li');
   line.dataset.seq = item.seq;
-  line.append(timeOf(item.at), ' ', apart(item.user, 'who'), ' ', apart(item.text, 'text'));
+  line.append(timeOf(item.at), ' ', apart(item.user || 'System', 'who'), ' ', apart(item.text, 'text'));
   return line;
 }
 

@@ -1,0 +1,198 @@
+// Checks the browser client's tokens, addresses and custom data against fake sockets and a fake clock.
+
+import assert from 'node:assert/strict';
+import { ClusterClient } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-client.js';
+import { Conference } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-conference.js';
+import { runCases } from '../browser/cases.mjs';
+
+const DAY_MS = 86400000;
+let now = 0;
+let timers = [];
+let sockets = [];
+Object.defineProperty(globalThis, 'performance', { value: { now: () => now } });
+globalThis.setTimeout = (action, ms) => {
+  timers.push({ at: now + (ms < 2 ** 31 ? ms : 0), action }); // Real timers overflow in the same way.
+  return timers.at(-1);
+};
+globalThis.clearTimeout = timer => (timers = timers.filter(other => other !== timer));
+Math.random = () => 1;
+
+class Socket {
+  sent = [];
+
+  constructor(url, protocols) {
+    this.url = url;
+    this.protocols = protocols;
+    sockets.push(this);
+  }
+
+  get token() { return Buffer.from(this.protocols[1].replace('actorcluster.bearer.', ''), 'base64url').toString(); }
+  get renewals() { return this.sent.filter(frame => frame.cmd === 'renew').map(frame => frame.accessToken); }
+
+  send(text) { this.sent.push(JSON.parse(text)); }
+  close() {}
+  tell(frame) { this.onmessage({ data: JSON.stringify(frame) }); }
+  answer(fields) { this.tell({ op: fields.code ? 'err' : 'ok', id: this.sent.at(-1).id, ...fields }); }
+
+  greet(fields) {
+    this.onopen();
+    this.tell({ op: 'welcome', client: 'c1', token: 't', resumed: true, node: 'n', ...fields });
+  }
+}
+
+async function pass(ms) {
+  for (const until = now + ms; ;) {
+    await new Promise(setImmediate);
+    const [due] = timers.filter(timer => timer.at <= until).sort((a, b) => a.at - b.at);
+    now = due?.at ?? until;
+    if (!due) return;
+    clearTimeout(due);
+    due.action();
+  }
+}
+
+/** A callback that returns the results in turn, and throws those that are errors. */
+const inTurn = (...results) => async () => {
+  const result = results.length > 1 ? results.shift() : results[0];
+  if (result instanceof Error) throw result;
+  return result;
+};
+
+async function start(options, welcome) {
+  const client = new ClusterClient({ hosts: ['http://a'], WebSocket: Socket, ...options });
+  const changes = [];
+  client.onConnection = change => changes.push(change);
+  const connecting = client.connect();
+  await pass(0);
+  if (welcome) sockets[0].greet(welcome);
+  return { client, changes, connecting, socket: sockets[0] };
+}
+
+const cases = {
+  async 'a token travels in a subprotocol, and each attempt asks for one'() {
+    const { socket } = await start({ accessToken: inTurn('ü?>>~', 'second', '') }, {});
+    assert.deepEqual([socket.url, socket.protocols], ['ws://a/ws', ['actorcluster.v1', 'actorcluster.bearer.w7w_Pj5-']]);
+    socket.tell({ op: 'bye', code: 'Expired' });
+    await pass(100);
+    sockets[1].onclose({});
+    await pass(200);
+    assert.deepEqual([sockets[1].token, sockets[2].protocols], ['second', undefined]);
+  },
+
+  async 'a failing or hanging callback falls back to the earlier token, whose rejection is not final'() {
+    const { socket, client } = await start({ accessToken: inTurn('first', new Promise(() => {}), new Error('down'), 'new') }, {});
+    await pass(1000);
+    socket.onclose({});
+    await pass(2000);
+    sockets[1].greet({ op: 'bye', code: 'NoUser' });
+    await pass(100);
+    sockets[2].onclose({});
+    await pass(200);
+    sockets[3].greet({});
+    assert.deepEqual([sockets.map(each => each.token), client.node], [['first', 'first', 'first', 'new'], 'n']);
+  },
+
+  async 'without an earlier token a failing callback fails the attempt'() {
+    const { connecting } = await start({ accessToken: inTurn(new Error('down'), { secret: 1 }), connectRoundsMax: 2 });
+    await pass(1000);
+    await assert.rejects(connecting, { code: 'Unreachable', message: /accessToken callback failed: .* type object/ });
+    assert.equal(sockets.length, 0);
+  },
+
+  async 'a first connect that only gets Expired ends with that code'() {
+    const { connecting, socket } = await start({ accessToken: inTurn('old'), connectRoundsMax: 1 });
+    socket.greet({ op: 'bye', code: 'Expired' });
+    await assert.rejects(connecting, { code: 'Expired' });
+  },
+
+  async 'a token is renewed at 80 %, with backoff until its expiry is later'() {
+    const { socket } = await start({ accessToken: inTurn('t1', new Error('down'), 'foreign', 't1', 't2') }, { expiresInMs: 10000 });
+    await pass(8249);
+    assert.deepEqual(socket.renewals, []);
+    await pass(1);
+    socket.answer({ code: 'OtherUser' });
+    await pass(500);
+    socket.answer({ expiresInMs: 1250 });
+    await pass(999);
+    assert.deepEqual(socket.renewals, ['foreign', 't1']);
+    await pass(1);
+    socket.answer({ expiresInMs: 5000 });
+    await pass(3999);
+    assert.deepEqual(socket.renewals, ['foreign', 't1', 't2']);
+    await pass(1);
+    socket.answer({});
+    await pass(10000);
+    assert.equal(socket.renewals.length, 4);
+  },
+
+  async 'a long lifetime does not overflow the timer, and closing leaves no timer'() {
+    const { socket, client } = await start({ accessToken: inTurn('t1') }, { expiresInMs: 365 * DAY_MS });
+    await pass(5000);
+    client.close();
+    assert.deepEqual([socket.renewals, timers], [[], []]);
+  },
+
+  async 'an unanswered renewal is not repeated on the next connection'() {
+    const { socket } = await start({ accessToken: inTurn('t1', 't2', 't3') }, { expiresInMs: 2000 });
+    await pass(1600);
+    socket.onclose({});
+    await pass(0);
+    sockets[1].greet({});
+    assert.deepEqual([socket.renewals, sockets[1].token, sockets[1].renewals], [['t2'], 't3', []]);
+  },
+
+  async 'path and query also apply to named hosts, and a token is not sent without TLS'() {
+    const hosts = [{ url: 'http://plain' }, { url: 'https://b' }];
+    const options = { hosts: ['https://a/app/?tenant=7'], path: '/chat/', user: 'ann', accessToken: inTurn('t1') };
+    const { socket } = await start(options, { hosts });
+    socket.onclose({});
+    await pass(0);
+    assert.deepEqual(sockets.map(each => each.url), ['wss://a/app/chat?tenant=7&user=ann', 'wss://b/chat?tenant=7&user=ann']);
+    assert.throws(() => new ClusterClient({ hosts: ['http://a'], WebSocket: Socket, path: 'chat' }), /starts with a slash/);
+  },
+
+  async 'data may be any JSON value, and a retry sends it unchanged'() {
+    const { client, socket } = await start({}, {});
+    client.create('shop', { type: 'ticket', data: -1.5 });
+    client.edit('shop', 3, 'text', { data: false });
+    client.setData('shop');
+    new Conference(client, 'standup').say('text', { data: [null] });
+    assert.deepEqual(socket.sent.slice(1).map(({ cmd, data, prev }) => [cmd, data, prev]),
+      [['create', -1.5, undefined], ['edit', false, 1], ['setData', undefined, 2], ['say', [null], undefined]]);
+    const data = { toString: 1, note: null };
+    client.say('yard', 'text', { type: 'order', data });
+    data.note = 'changed';
+    socket.answer({ code: 'Busy', retry: true, afterMs: 5 });
+    await pass(5);
+    assert.deepEqual(socket.sent.slice(5).map(frame => frame.data), [{ toString: 1, note: null }, { toString: 1, note: null }]);
+    data.self = data;
+    for (const bad of [null, NaN, 1n, () => {}, data, { deep: ['\ud800'] }]) {
+      await assert.rejects(client.say('yard', 'text', { data: bad }), { code: 'BadCommand' });
+    }
+  },
+
+  async 'replies and items carry types, data, profiles and unknown names'() {
+    const { client, socket } = await start({}, {});
+    const answered = (promise, fields) => {
+      socket.answer(fields);
+      return promise;
+    };
+    const info = { title: 'T', topic: '', type: 'ticket', data: 0, members: 2, head: 9 };
+    const profiles = [{ user: 'u1', displayName: 'Ann' }];
+    const item = { seq: 1, kind: 'message', user: '', system: true, type: 'order', data: false };
+    assert.deepEqual(await answered(client.info('shop'), info), info);
+    assert.deepEqual(await answered(client.searchUsers('an'), { profiles }), { profiles });
+    assert.deepEqual(socket.sent.at(-1), { op: 'cmd', id: 2, cmd: 'users', text: 'an', limit: 20 });
+    assert.deepEqual((await answered(client.presence(['x']), { unknown: ['x'] })).unknown, ['x']);
+    assert.deepEqual((await answered(client.watch(['y']), { unknown: ['y'] })).unknown, ['y']);
+    assert.equal((await answered(client.rooms(), { rooms: [{ room: 'shop', type: 'ticket' }] })).rooms[0].type, 'ticket');
+    const [{ system, type, data }] = (await answered(client.history('shop', 0, 1), { items: [item] })).items;
+    assert.deepEqual([system, type, data], [true, 'order', false]);
+  },
+};
+
+await runCases(cases, play => {
+  timers = [];
+  sockets = [];
+  return play();
+});
