@@ -1,0 +1,251 @@
+// Types of actor-cluster-client.js. docs/client-protocol.md specifies the commands, their limits and their errors.
+
+export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json | undefined };
+
+/** The name of a public room, or the result of `privateRoom`, `directRoom` or `conferenceKey`. */
+export type Room = string;
+export type RoomKind = 'room' | 'private' | 'direct' | 'conference';
+export type Role = 'owner' | 'moderator' | 'member' | 'guest';
+export type RoomAction = Role | 'invite' | 'remove' | 'ban' | 'forgive' | 'title' | 'topic' | 'close' | 'open';
+export type Availability = 'available' | 'away' | 'busy' | 'doNotDisturb' | 'invisible';
+export type MediaKind = 'audio' | 'camera' | 'screen';
+
+/** Any text is allowed where newer servers may add values. */
+type Open<Known extends string> = Known | (string & {});
+
+export type ItemKind = Open<
+  | 'message' | 'edited' | 'deleted' | 'reacted' | 'pinned' | 'created' | 'joined' | 'left' | 'digest' | 'did' | 'data'
+  | 'scheduled' | 'waits' | 'placed'>;
+
+export type ErrorCode = Open<
+  | 'NoUser' | 'OtherUser' | 'Expired' | 'ForeignOrigin' | 'Unreachable' | 'Disposed' | 'ClientReset' | 'HandlerFailed' | 'TooManyWaiting'
+  | 'BadCommand' | 'BadRoomName' | 'FrameTooLong' | 'NotSupported' | 'NotInRoom' | 'NotInvited' | 'NotAllowed' | 'Removed' | 'Closed'
+  | 'RoomExists' | 'RoomFull' | 'NoSuchMessage' | 'NoSuchFile' | 'FileTooLarge' | 'TextTooLong' | 'UnknownUser' | 'DataTooLarge'
+  | 'DataTooDeep' | 'Filtered' | 'FilterFailed'>;
+
+/** Returns the user's token, or nothing to connect without one. The signal is aborted when the client stops waiting. */
+export type AccessTokenCallback = (signal: AbortSignal) => string | null | undefined | Promise<string | null | undefined>;
+
+export interface SessionOptions {
+  /** The nodes' HTTP or HTTPS URLs in failover order. Their paths and queries are kept. */
+  hosts: readonly string[];
+  /** The time for a host to accept the socket, and again to welcome the client. 2,000 by default, doubled each round. */
+  connectTimeoutMs?: number;
+  /** Rounds over all hosts after which the first connect fails. 8 by default. */
+  connectRoundsMax?: number;
+  /** The most missed items that a room delivers after a reconnect, 0 to 500. All by default. */
+  newestMax?: number | null;
+  /** Commands in flight. 128 by default. */
+  unansweredMax?: number;
+  /** Commands that may wait for a connection. 1,000 by default. */
+  waitingMax?: number;
+  /** Items of a room that are held while a gap is filled. 1,024 by default. */
+  heldItemsMax?: number;
+}
+
+export interface ClusterClientOptions extends SessionOptions {
+  /** The path that the server passed to `MapClusterGateway`. `/ws` by default. */
+  path?: string;
+  /** Called before each connection attempt, and after 80 % of a token's lifetime. */
+  accessToken?: AccessTokenCallback | null;
+  /** Sent as `?user=`, for servers that trust it. */
+  user?: string | null;
+  /** The WebSocket class, where there is no global one. */
+  WebSocket?: new (url: string, protocols?: string[]) => object;
+}
+
+/** The application's part of a message or room. */
+export interface MessageContent {
+  /** At most 64 characters. */
+  type?: string;
+  /** A value that `JSON.stringify` turns into at most 8,192 bytes and 16 levels. Not null. */
+  data?: {};
+}
+
+export interface RoomFile {
+  id: string;
+  name: string;
+  type: string;
+  bytes: number;
+}
+
+/** An item of a room's stream. It covers the sequence numbers `from` to `seq`. */
+export interface Item {
+  from: number;
+  seq: number;
+  kind: ItemKind;
+  /** Empty in digests and system messages. */
+  user: string;
+  /** Null only in an `edited` item that a later change has superseded. */
+  text: string | null;
+  /** Unix time in milliseconds. */
+  at: number;
+  /** The counts of a digest. */
+  joined: number;
+  left: number;
+  members: number;
+  type?: string;
+  /** It comes from another client: check its shape before you use it. */
+  data?: Json;
+  system?: true;
+  reply?: number;
+  edited?: boolean;
+  deleted?: boolean;
+  reactions?: Record<string, string[]>;
+  files?: RoomFile[];
+  /** The message that an edit, deletion, reaction or pin refers to. */
+  of?: number;
+  off?: boolean;
+  act?: string;
+  whom?: string;
+  media?: MediaKind[];
+  node?: string | null;
+}
+
+export interface Message extends Item {
+  kind: 'message';
+  text: string;
+  /** The message that this one answers, or 0. */
+  reply: number;
+  edited: boolean;
+  deleted: boolean;
+  reactions: Record<string, string[]>;
+  files: RoomFile[];
+}
+
+/** The sequence number of a command's effect; 0 if nothing changed. */
+export interface Sequenced { seq: number }
+export interface Joined extends Sequenced { members: number; head: number; after: number }
+export interface HistoryPage { items: Item[]; head: number; begins: number; stale: boolean }
+export interface SearchPage { found: { room: Room; item: Message }[]; before: number }
+export interface RoomInfo { title: string; topic: string; type: string; data?: Json; members: number; head: number }
+export interface UserProfile { user: string; displayName: string; avatarUrl?: string }
+export interface PersonStatus { user: string; online: boolean; show: Availability; text: string; seen: number }
+export interface Server { name: string; url: string; description?: string }
+
+export interface OwnRoom {
+  room: Room;
+  title: string;
+  type: string;
+  role: Role | '';
+  invited: boolean;
+  since: number;
+  head: number;
+  read: number;
+  unread: number;
+  at: number;
+}
+
+export type ConnectionChange =
+  | { state: 'connected'; node: string; resumed: boolean }
+  | { state: 'lost' | 'goAway'; reason: string }
+  | { state: 'attemptFailed'; host: string; reason: string }
+  | { state: 'frameRefused'; code: ErrorCode; message: string }
+  | { state: 'ended'; code: ErrorCode; reason: string };
+
+export class ClusterClientError extends Error {
+  constructor(code: ErrorCode, message: string, options?: { cause?: unknown });
+  code: ErrorCode;
+}
+
+/** Fails over and resumes without losing, duplicating or reordering items. Commands reject with a `ClusterClientError`. */
+export class ClusterClient {
+  constructor(options: ClusterClientOptions);
+
+  /** In order, each item once. A handler that throws ends the client. */
+  onItems: (room: Room, items: Item[]) => void;
+  /** Items up to `after` were left out because of `newestMax`. */
+  onSkipped: (room: Room, after: number) => void;
+  /** The database was rolled back: drop the items after `after`. */
+  onRewound: (room: Room, after: number) => void;
+  onTyping: (room: Room, user: string) => void;
+  /** The result of `rooms()` has changed. */
+  onRooms: () => void;
+  onPeople: (people: PersonStatus[]) => void;
+  onRoomEnded: (room: Room, code: ErrorCode, message: string) => void;
+  onConnection: (change: ConnectionChange) => void;
+
+  /** Empty while there is no connection. */
+  readonly node: string;
+  readonly user: string | null;
+  readonly servers: Server[];
+  readonly clientId: string;
+  readonly failOvers: number;
+
+  /** Resolves at the first welcome. The client then stays connected until `close()`. */
+  connect(): Promise<void>;
+  close(): void;
+  ping(): Promise<Sequenced>;
+
+  create(room: Room, options?: MessageContent & { title?: string; topic?: string }): Promise<Joined>;
+  /** `newest`: how many earlier items the stream starts with, 0 to 500. Without it, it starts at the user's first join. */
+  join(room: Room, options?: { newest?: number }): Promise<Joined>;
+  leave(room: Room): Promise<Sequenced>;
+  do(room: Room, act: RoomAction, options?: { whom?: string; text?: string }): Promise<Sequenced>;
+  /** Replaces the room's type and data. What is absent is cleared. */
+  setData(room: Room, content?: MessageContent): Promise<Sequenced>;
+  info(room: Room): Promise<RoomInfo>;
+  members(room: Room, options?: { behind?: string; limit?: number }): Promise<{ members: { user: string; role: Role | '' }[] }>;
+  rooms(): Promise<{ rooms: OwnRoom[] }>;
+
+  /** Resolves when the message is on stable storage. */
+  say(room: Room, text: string, options?: MessageContent & { reply?: number; files?: readonly { id: string }[] }): Promise<Sequenced>;
+  /** Without `data`, the message keeps its data. */
+  edit(room: Room, seq: number, text: string, options?: Pick<MessageContent, 'data'>): Promise<Sequenced>;
+  delete(room: Room, seq: number): Promise<Sequenced>;
+  react(room: Room, seq: number, emoji: string, options?: { off?: boolean }): Promise<Sequenced>;
+  pinMessage(room: Room, seq: number): Promise<Sequenced>;
+  unpinMessage(room: Room, seq: number): Promise<Sequenced>;
+  read(room: Room, seq: number): Promise<Sequenced>;
+  /** Repeat it every 5 s while the user types. */
+  typing(room: Room): Promise<Sequenced>;
+  /** Uploads a file for a later `say`. A Blob needs a `name`. */
+  attach(room: Room, file: Blob, options?: { name?: string; signal?: AbortSignal }): Promise<RoomFile>;
+  /** A download URL that is valid for a minute. */
+  file(room: Room, id: string): Promise<string>;
+
+  history(room: Room, after: number, limit: number): Promise<HistoryPage>;
+  historyBefore(room: Room, before: number, limit: number): Promise<HistoryPage>;
+  search(text: string, options?: { room?: Room; before?: number; limit?: number }): Promise<SearchPage>;
+  pinnedMessages(room: Room, options?: { before?: number }): Promise<SearchPage>;
+
+  /** Describes 1 to 500 users. Unknown users are left out. */
+  users(users: readonly string[]): Promise<{ profiles: UserProfile[] }>;
+  /** Searches the application's user directory. `limit` is 1 to 50, and 20 by default. */
+  searchUsers(text: string, options?: { limit?: number }): Promise<{ profiles: UserProfile[] }>;
+  /** `unknown` has the names that the application's user directory does not know. */
+  presence(users: readonly string[]): Promise<{ online: Set<string>; unknown: string[] }>;
+  /** Replaces the watched users. Repeat it after each reconnect. */
+  watch(users: readonly string[]): Promise<Sequenced & { unknown: string[] }>;
+  status(show: Availability, text?: string): Promise<Sequenced>;
+
+  /** The raw commands of a conference. Use the class `Conference` instead. */
+  conference(
+    name: string,
+    listener: { onItems(items: Item[]): void; onEnded(code: ErrorCode, message: string): void; onRewound?(after: number): void },
+  ): Record<ConferenceCommand, (fields?: object) => Promise<unknown>>;
+}
+
+type ConferenceCommand =
+  | 'schedule' | 'join' | 'leave' | 'say' | 'history' | 'do' | 'state' | 'publish' | 'subscribe' | 'answer' | 'candidates' | 'stop';
+
+/** The protocol without sockets and timers, for other transports. Each input appends what is to be done to `effects`. */
+export class ClientSession {
+  constructor(options: SessionOptions);
+  readonly isUp: boolean;
+  nextHost(): { host: string; pauseMs: number; randomMs: number; limitMs: number };
+  opened(effects: object[]): void;
+  received(text: string, nowMs: number, effects: object[]): void;
+  lost(reason: string, nowMs: number, effects: object[]): void;
+  submit(command: { kind: string; room: Room; fields: object }, effects: object[]): void;
+  due(timer: object, effects: object[]): void;
+  tick(effects: object[]): void;
+  end(): object[];
+}
+
+export function privateRoom(id: string): Room;
+export function directRoom(user: string): Room;
+export function conferenceKey(name: string): Room;
+export function addressOf(room: Room): { kind: RoomKind; name: string };
+
+export {};

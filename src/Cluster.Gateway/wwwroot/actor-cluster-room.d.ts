@@ -1,0 +1,45 @@
+// Types of actor-cluster-room.js.
+
+import type {
+  AccessTokenCallback, ClusterClient, ConnectionChange, ErrorCode, Item, Message, MessageContent, Room, Sequenced,
+} from './actor-cluster-client.js';
+
+/** Returns the content of a message, or null for its text. Build it from text nodes: the item comes from another user. */
+export type MessageRenderer = (item: Message) => Node | null | undefined;
+
+/** The attributes of `<actor-cluster-room>`, for JSX typings. */
+export interface ActorClusterRoomAttributes {
+  room?: string;
+  private?: string;
+  direct?: string;
+  /** Space-separated URLs. The page's origin by default. */
+  server?: string;
+  path?: string;
+  'token-url'?: string;
+  user?: string;
+}
+
+/** The events of `<actor-cluster-room>`. They bubble. */
+export interface ActorClusterRoomEvents {
+  'actor-cluster-items': CustomEvent<{ room: Room; items: Item[] }>;
+  'actor-cluster-error': CustomEvent<{ code: ErrorCode; message: string }>;
+  'actor-cluster-connection': CustomEvent<ConnectionChange>;
+}
+
+export class ActorClusterRoom extends HTMLElement {
+  /** Takes precedence over the attribute `token-url`. */
+  accessToken: AccessTokenCallback | null;
+  renderMessage: MessageRenderer | null;
+  /** The current client, for further commands. Leave its handlers to the element. Null without a room or a document. */
+  readonly client: ClusterClient | null;
+  /** Sends a message as the user. Resolves when it is on stable storage. */
+  send(text: string, content?: MessageContent): Promise<Sequenced>;
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'actor-cluster-room': ActorClusterRoom;
+  }
+
+  interface GlobalEventHandlersEventMap extends ActorClusterRoomEvents {}
+}

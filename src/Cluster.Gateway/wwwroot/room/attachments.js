@@ -1,0 +1,50 @@
+// Draws the files of a message. Their URLs are valid for a minute, so each is requested when it is needed.
+
+import { button, element, isolated } from './dom.js';
+
+/** @import { RoomFile } from '../actor-cluster-client.js' */
+/** @import { Conversation } from './conversation.js' */
+
+const IMAGE_TYPES = ['image/png', 'image/jpeg', 'image/gif', 'image/webp'];
+
+/** A message is drawn again for each reaction; its images are not downloaded again. @type {WeakMap<RoomFile[], HTMLElement>} */
+const drawn = new WeakMap();
+
+/**
+ * @param {RoomFile[]} files
+ * @param {Conversation} conversation
+ */
+export function attachmentsOf(files, conversation) {
+  const node = drawn.get(files) ?? element('div', { class: 'files' }, ...files.map(file => attachmentOf(file, conversation)));
+  drawn.set(files, node);
+  return node;
+}
+
+/**
+ * @param {RoomFile} file
+ * @param {Conversation} conversation
+ */
+function attachmentOf(file, conversation) {
+  const requestUrl = () => conversation.client.file(conversation.room, file.id);
+  const download = async () => element('a', { href: await requestUrl(), download: file.name, target: '_blank', rel: 'noopener' }).click();
+  const label = element('span', {}, isolated(file.name), ` (${sizeOf(file.bytes)})`);
+  const node = button(label, () => conversation.attempt(download()), { part: 'file', class: 'file' });
+  if (IMAGE_TYPES.includes(file.type)) node.prepend(previewOf(requestUrl));
+  return node;
+}
+
+/** @param {() => Promise<string>} requestUrl */
+function previewOf(requestUrl) {
+  const image = element('img', { alt: '' });
+  image.addEventListener('error', () => image.remove());
+  const observer = new IntersectionObserver(entries => {
+    if (!entries.some(entry => entry.isIntersecting)) return;
+    observer.disconnect();
+    requestUrl().then(url => image.setAttribute('src', url), () => image.remove());
+  });
+  observer.observe(image);
+  return image;
+}
+
+/** @param {number} bytes */
+const sizeOf = bytes => (bytes < 2 ** 20 ? `${Math.ceil(bytes / 2 ** 10)} KB` : `${(bytes / 2 ** 20).toFixed(1)} MB`);

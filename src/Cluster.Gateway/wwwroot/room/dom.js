@@ -1,0 +1,43 @@
+// Builds DOM nodes. Strings only ever become text nodes, never markup.
+
+/** @typedef {Node | string | false | null | undefined} Child Values that are neither a node nor a text are left out. */
+
+/**
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @param {Tag} tag
+ * @param {Record<string, string>} [attributes]
+ * @param {Child[]} children
+ */
+export function element(tag, attributes = {}, ...children) {
+  const node = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, value);
+  for (const child of children) if (child) node.append(child);
+  return node;
+}
+
+/**
+ * @param {Child} label
+ * @param {(button: HTMLButtonElement) => unknown} action
+ * @param {Record<string, string>} [attributes]
+ */
+export function button(label, action, attributes = {}) {
+  const node = element('button', { type: 'button', part: 'button', ...attributes }, label);
+  node.addEventListener('click', () => action(node));
+  return node;
+}
+
+/**
+ * A user's text, isolated so that its writing direction does not affect its neighbours.
+ * @param {string} text
+ * @param {Record<string, string>} [attributes]
+ */
+export const isolated = (text, attributes) => element('bdi', attributes, text);
+
+/**
+ * Screen readers announce a live region whenever it is written, also with the same text.
+ * @param {Node} node
+ * @param {string} text
+ */
+export function setText(node, text) {
+  if (node.textContent !== text) node.textContent = text;
+}
