@@ -1,0 +1,81 @@
+// What a page or a framework does with the element.
+
+import assert from 'node:assert/strict';
+
+/** Records the subprotocols of each socket in `offered`. */
+const SPY = `<script>
+  const offered = [];
+  WebSocket = class extends WebSocket { constructor(url, protocols) { super(url, protocols); offered.push(protocols); } };
+</script>`;
+const bearer = token => ['actorcluster.v1', `actorcluster.bearer.${Buffer.from(token).toString('base64url')}`];
+
+export const embeddingCases = {
+  async 'properties set before the upgrade work, and a failing renderer falls back to the text'({ gateway, open, part, room, errors }) {
+    gateway.store({ text: 'broken', type: 'order' });
+    await open(`${SPY}<actor-cluster-room room="lobby" path="/chat" server="/?tenant=7" user="ann"></actor-cluster-room><script>
+      const room = document.querySelector('actor-cluster-room');
+      room.accessToken = async () => 'early';
+      room.renderMessage = item => item.type === 'order' ? new Text('Order ' + item.data.total) : null;
+      room.addEventListener('actor-cluster-items', event => globalThis.items = event.detail.items);
+    </script>`);
+    await part('message', 'broken').waitFor();
+    assert.deepEqual(await room.evaluate(element => element.send('An order', { type: 'order', data: { total: -1.5 } })), { seq: 2 });
+    await part('message', 'Order -1.5').waitFor();
+    assert.deepEqual(await room.evaluate('[offered, items[0].data]'), [[bearer('early')], { total: -1.5 }]);
+    assert.equal(gateway.sockets[0].url(), 'ws://localhost:1/chat?tenant=7&user=ann');
+    gateway.post({ kind: 'edited', user: 'ann', of: 2, text: 'An order', data: { total: 4 } });
+    await part('message', 'Order 4').waitFor();
+    assert.match(errors.splice(0)[0], /total/);
+  },
+
+  async 'token-url may answer with text or JSON, and a signed-out user is told so'({ gateway, open, part, room, page }) {
+    const answers = [{ body: 'plain\n' }, { json: { accessToken: 'camel' } }, { json: { access_token: 'snake' } }, { status: 401 }];
+    await open(`${SPY}<actor-cluster-room direct="bob" token-url="/token"></actor-cluster-room>`,
+      { '/token': route => route.fulfill(answers.shift()) });
+    await gateway.frame({ cmd: 'join', direct: 'bob' });
+    for (const failOvers of [1, 2]) {
+      gateway.send({ op: 'bye', code: 'Expired', message: '' });
+      await page.waitForFunction(count => document.querySelector('actor-cluster-room').client.failOvers === count, failOvers);
+    }
+    gateway.bye = 'NoUser';
+    gateway.send({ op: 'bye', code: 'Expired', message: '' });
+    await part('status', 'You are not signed in.').waitFor();
+    assert.deepEqual(await room.evaluate('offered'), [bearer('plain'), bearer('camel'), bearer('snake'), undefined]);
+    assert.ok(await part('send').isDisabled());
+    gateway.bye = null;
+    answers.push({ body: 'again' });
+    await part('button', 'Reconnect').click();
+    await page.waitForFunction(() => document.querySelector('actor-cluster-room').client.node === 'n1');
+  },
+
+  async 'it survives being moved, removed, added again and given another room'({ gateway, open, part, room, page }) {
+    gateway.store({ text: 'in the lobby' });
+    gateway.store({ text: 'in the yard' }, 'yard');
+    await open();
+    await part('message', 'in the lobby').waitFor();
+    await part('input').fill('a draft');
+    const element = await room.elementHandle();
+    await element.evaluate(node => document.body.append(node));
+    assert.equal(await element.evaluate(node => node.client.node), 'n1');
+    await element.evaluate(node => node.remove());
+    await gateway.frame({ op: 'closed' });
+    assert.equal(await element.evaluate(node => node.send('x').catch(error => error.code)), 'NotInRoom');
+    await element.evaluate(node => document.body.append(node));
+    await part('message', 'in the lobby').waitFor();
+    assert.equal(await part('input').inputValue(), 'a draft');
+    await element.evaluate(node => node.setAttribute('room', 'yard'));
+    await part('message', 'in the yard').waitFor();
+    assert.deepEqual([await part('message').count(), await part('input').inputValue(), gateway.sockets.length], [1, '', 3]);
+
+    gateway.send({ op: 'left', room: 'yard', code: 'Removed', message: 'A moderator removed you.' });
+    await part('status', 'A moderator removed you.').waitFor();
+    await element.evaluate(node => node.setAttribute('direct', 'bob'));
+    await page.getByRole('alert').getByText('only one of the attributes').waitFor();
+  },
+
+  async 'it has a height by default, and takes its theme from CSS variables'({ open, part, room }) {
+    await open('<actor-cluster-room style="--actor-cluster-accent: rgb(1, 2, 3)"></actor-cluster-room>');
+    assert.equal((await room.boundingBox()).height, 512);
+    assert.equal(await part('send').evaluate(node => getComputedStyle(node).backgroundColor), 'rgb(1, 2, 3)');
+  },
+};

@@ -1,0 +1,45 @@
+#!/usr/bin/env bash
+# Checks the browser SDK: lint, types, the npm package, and the element in Chromium. Ends with "N passed, N failed".
+# ./run.sh --without-browser: leaves out the tests in Chromium.
+set -u
+root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd) || exit 2
+cd "$root" || exit 2
+case "$*" in "" | --without-browser) ;; *) echo "browser: '$*' is not known; there is --without-browser." >&2; exit 2 ;; esac
+work=$(mktemp -d) || exit 2
+trap 'rm -rf "$work"' EXIT
+
+if ! cmp -s package-lock.json node_modules/.installed-lock; then
+  if ! npm ci --ignore-scripts >"$work/install" 2>&1; then
+    cat "$work/install" >&2
+    echo "browser: npm ci failed; it needs Node.js 20 or newer, npm, and a registry." >&2
+    echo "0 passed, 1 failed"
+    exit 1
+  fi
+  cp package-lock.json node_modules/.installed-lock
+fi
+
+# Each check prints "ok NAME" or "failed NAME: why".
+check() { # name, command
+  local output
+  if output=$("${@:2}" 2>&1); then echo "ok $1"; else printf 'failed %s:\n%s\n' "$1" "$output"; fi
+}
+cases() { # script, arguments
+  local output
+  output=$(timeout --kill-after=5 120 node "tests/browser/$1" "${@:2}" 2>&1) || grep -q '^failed ' <<<"$output" ||
+    echo "failed $1: it did not end as it should."
+  echo "$output"
+}
+
+{
+  check "ESLint" node_modules/.bin/eslint --max-warnings 0 .
+  check "the types of the source" node_modules/.bin/tsc -p .
+  cases package.mjs "$work"
+} >"$work/static.log" &
+[ $# = 1 ] || cases element.mjs >"$work/element.log"
+wait
+
+cat "$work"/*.log
+passed=$(cat "$work"/*.log | grep -c '^ok ')
+failed=$(cat "$work"/*.log | grep -c '^failed ')
+echo "$passed passed, $failed failed"
+[ "$failed" = 0 ]
