@@ -30,8 +30,8 @@ export class Conversation {
   role = '';
   /** After a page has failed to load, only the user asks for it again. */
   hasLoadFailed = false;
-  /** The user's read position when the room was opened. */
-  unreadAfter = Infinity;
+  /** The sequence numbers that the user had not read when the room was opened. */
+  unread = { from: 1, to: 0 };
   /** The users who are typing, each with the timer that removes them. @type {Map<string, number>} */
   typing = new Map();
   #listener;
@@ -144,7 +144,7 @@ export class Conversation {
     const entry = (await listing).rooms.find(own => own.room === this.room);
     if (!entry) return;
     this.role = entry.role;
-    if (entry.unread > 0) this.unreadAfter = entry.read;
+    if (entry.unread > 0) this.unread = { from: entry.read + 1, to: after };
     this.#listener.changed();
   }
 

@@ -21,9 +21,10 @@ const dayOf = item => new Date(item.at).toDateString();
  * @returns {Row[]}
  */
 export function rowsOf(context) {
-  const { timeline, outbox, unreadAfter, client } = context.conversation;
+  const { timeline, outbox, unread, client } = context.conversation;
   const items = timeline?.items ?? [];
-  const firstUnread = items.find(item => item.seq > unreadAfter && item.kind === 'message' && item.user !== client.user);
+  const firstUnread = items.find(item => item.seq >= unread.from && item.seq <= unread.to
+    && item.kind === 'message' && item.user !== client.user);
   const rows = items.flatMap((item, index) => {
     const previous = items[index - 1];
     /** @type {Row[]} */
