@@ -3,6 +3,7 @@
 # ./test.sh --quick: only the tests that need no browser, balancer, other outside program, mount or namespace. Installs nothing.
 # ./test.sh --days-ahead 730 [other arguments]: the same with the wall clock of every process set forward.
 # ./test.sh --without-media: leaves out the tests with a real media server and browsers, and does not install these.
+# ./test.sh --benches: instead of the tests, runs every benchmark once and small, so that none is found broken on the day it is wanted.
 # ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--scenario NAME] [--existing-cluster akka|store] [--json]: faults on real processes and networks for so long, instead of the tests.
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
@@ -41,13 +42,38 @@ finish() {
   exit
 }
 
-if [ "$*" = --quick ]; then
-  build
-  say "Tests, in two processes at once: a third would overload two cores"
+self_contained_tests() {
+  say "Tests that need no outside program, in two processes at once: a third would overload two cores"
   run_tests Cluster.MultiNode.Tests --filter 'Needs!=root&Needs!=program' &
   for name in Client Core Gateway; do run_tests "Cluster.$name.Tests"; done
   wait
   for name in Client Core Gateway MultiNode; do count_tests "Cluster.$name.Tests"; done
+}
+script() { # a script that ends with "N passed, N failed", and its arguments
+  "$@" | tee "$log" | grep -v '^ok '
+  read -r p f < <(sed -n '$s/^\([0-9]*\) passed, \([0-9]*\) failed$/\1 \2/p' "$log")
+  [ -n "${f:-}" ] || echo "test: $1 did not end as it should." >&2
+  passed=$((passed + ${p:-0})) failed=$((failed + ${f:-1}))
+}
+benches() { # rows
+  local line row
+  for row; do
+    line=$(timeout --kill-after=5 180 $bench "$row" --seconds 1 --runs 1 --rooms 20 --nodes 2 --json 2>"$log" | tail -n 1)
+    if [[ $line == "{\"bench\":\"$row\",\"value\":"[0-9]* ]]; then
+      echo "bench $row runs"
+      passed=$((passed + 1))
+    else
+      echo "test: bench $row failed: $line"
+      cat "$log"
+      failed=$((failed + 1))
+    fi
+  done
+}
+bench="dotnet bench/Cluster.Bench/bin/Release/net10.0/Cluster.Bench.dll"
+
+if [ "$*" = --quick ]; then
+  build
+  self_contained_tests
   finish
 fi
 
@@ -88,75 +114,80 @@ if [ "${1:-}" = --nemesis ]; then
   exec dotnet tests/Cluster.MultiNode.Tests/bin/Release/net10.0/Cluster.MultiNode.Tests.dll nemesis "$@"
 fi
 
-command -v redis-server >/dev/null 2>&1 || install Redis redis-server "chat is measured beside SignalR over it"
-for balancer in haproxy nginx; do
-  PATH=$PATH:/usr/sbin command -v $balancer >/dev/null 2>&1 || install $balancer $balancer "its file in deploy/ is run before three nodes"
-done
-[ -x /usr/sbin/pgbouncer ] || install PgBouncer pgbouncer "nodes are run through it"
-command -v turnserver >/dev/null 2>&1 || install coturn coturn "it must take the credentials that browsers get"
+if [ "$*" = --benches ]; then
+  command -v redis-server >/dev/null 2>&1 || install Redis redis-server "chat is measured beside SignalR over it"
+  build
+  rows=$($bench list) && [ -n "$rows" ] || fail "the bench does not list its rows."
+  benches $rows
+  finish
+fi
 
-media=yes
-if [ "${1:-}" = --without-media ]; then media=no; shift; fi
-[ $# = 0 ] || fail "'$1' is not known; there are --quick, --without-media, --days-ahead and --nemesis."
-if [ $media = yes ]; then
+media=yes browser=""
+if [ "${1:-}" = --without-media ]; then media=no browser=--without-browser; shift; fi
+[ $# = 0 ] || fail "'$1' is not known; there are --quick, --without-media, --benches, --days-ahead and --nemesis."
+
+install_programs() {
+  for balancer in haproxy nginx; do
+    PATH=$PATH:/usr/sbin command -v $balancer >/dev/null 2>&1 || install $balancer $balancer "its file in deploy/ is run before three nodes"
+  done
+  [ -x /usr/sbin/pgbouncer ] || install PgBouncer pgbouncer "nodes are run through it"
+  command -v turnserver >/dev/null 2>&1 || install coturn coturn "it must take the credentials that browsers get"
+  command -v npm >/dev/null 2>&1 || install npm npm "it packs the browser SDK, and installs the tools that check it"
+  [ $media = yes ] || return 0
   say "Janus and Chromium, where they are missing: conferences are held in browsers"
   tests/media-tools.sh || fail "Janus or Chromium could not be installed; ./test.sh --without-media does without."
+}
+# Beside the build, unless sudo may ask for a password.
+installing=""
+if [ "$(id -u)" = 0 ]; then
+  (trap - EXIT; install_programs) &
+  installing=$!
+else
+  install_programs
 fi
 
 # The former engine is frozen: its own tests run only where it differs from the tree that passed them last.
 classic=$(git rev-parse -q --verify HEAD:classic 2>/dev/null || echo unknown)
 if [ "$classic" != "$(cat classic.passed 2>/dev/null)" ] || ! git diff --quiet HEAD -- classic 2>/dev/null; then
+  [ -z "$installing" ] || wait "$installing" || exit
+  installing=""
   say "The former engine has changed: its own tests"
   classic/test.sh || fail "classic/test.sh failed. Once it passes, write its tree to the file beside it: git rev-parse HEAD:classic > classic.passed"
 fi
 
 build
+[ -z "$installing" ] || wait "$installing" || exit
+
+say "The browser SDK"
+script tests/browser/run.sh $browser
 set_clock
 
-say "What released builds promised"
-promise/run.sh | tee "$log" | grep -v '^ok '
-read -r passed failed < <(sed -n '$s/^\([0-9]*\) passed, \([0-9]*\) failed$/\1 \2/p' "$log")
-[ -n "$failed" ] || { echo "test: promise/run.sh did not end as it should." >&2; passed=0 failed=1; }
-
-say "The README's server, from the packages and from the projects"
-tests/packages/run.sh | tee "$log"
-read -r p f < <(sed -n '$s/^\([0-9]*\) passed, \([0-9]*\) failed$/\1 \2/p' "$log")
-passed=$((passed + ${p:-0})) failed=$((failed + ${f:-1}))
-
-say "Benchmarks: once, small and without thresholds, so that none is found broken on the day it is wanted"
-bench="dotnet bench/Cluster.Bench/bin/Release/net10.0/Cluster.Bench.dll"
-# What these do is done by others too, or by tests.
-rows=$($bench list | grep -vx -e failover -e failover-frozen -e stop -e chat) && [ -n "$rows" ] || fail "the bench does not list its rows."
-smoke() {
-  local errors line row
-  errors=$(mktemp)
-  for row; do
-    line=$(timeout --kill-after=5 180 $bench "$row" --seconds 1 --runs 1 --rooms 20 --nodes 2 --json 2>"$errors" | tail -n 1)
-    if [[ $line == "{\"bench\":\"$row\",\"value\":"[0-9]* ]]; then echo "bench $row runs"; else
-      echo "test: bench $row failed: $line"
-      cat "$errors"
-    fi
-  done
-  rm -f "$errors"
-}
-# Those that start servers mostly wait, so the others run beside them, and the check of the formatting too.
 # The build runs the analysers, with warnings as errors; this is the rest of what dotnet format looks at.
-nice dotnet format whitespace . --folder --exclude classic --verify-no-changes && nice dotnet format style ActorCluster.sln --no-restore --verify-no-changes --diagnostics IMPORTS &
+nice dotnet format whitespace . --folder --exclude classic node_modules --verify-no-changes &&
+  nice dotnet format style ActorCluster.sln --no-restore --verify-no-changes --diagnostics IMPORTS &
 format=$!
-beside='^(persist.*|ask-remote|rooms|expiry|restore|placement|presence|jobs|schedules)$'
-{ smoke $(grep -Ev "$beside" <<<"$rows") & smoke $(grep -E "$beside" <<<"$rows"); wait; } | tee "$log"
-wait $format || fail "run: dotnet format ActorCluster.sln"
-runs=$(grep -c '^bench .* runs$' "$log")
-passed=$((passed + runs)) failed=$((failed + $(wc -w <<<"$rows") - runs))
 
-for project in tests/*/*.csproj; do
-  name=$(basename "$project" .csproj)
-  if [ "$name$media" = Cluster.Media.Testsno ]; then
-    say "$name: left out, by --without-media"
-    continue
-  fi
-  say "$name"
-  run_tests "$name"
-  count_tests "$name"
-done
+say "What released builds promised"
+script promise/run.sh
+
+say "The README's server and the examples, from the packages"
+script tests/packages/run.sh $browser
+
+say "Three benchmarks, once and small; --benches runs all"
+benches persist-sqlite feed placement
+wait $format || fail "run: dotnet format ActorCluster.sln"
+
+self_contained_tests
+
+say "Tests with outside programs, mounts and network namespaces"
+run_tests Cluster.MultiNode.Tests --filter 'Needs=root|Needs=program'
+count_tests Cluster.MultiNode.Tests
+
+if [ $media = yes ]; then
+  say "Tests with a media server and browsers"
+  run_tests Cluster.Media.Tests
+  count_tests Cluster.Media.Tests
+else
+  say "Cluster.Media.Tests: left out, by --without-media"
+fi
 finish

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs the README's server as its reader would: once from the packages built here, once from the projects of this clone, outside of it.
-# Then, from the packages: the manual's examples, a program with the runtime alone, and examples/existing-cluster.
+# Then, from the packages: the manual's examples, a program with the runtime alone, and the folders of examples/.
+# ./run.sh --without-browser: leaves out the chats in Chromium. tests/browser/run.sh installs the tools from npm.
 # Ends with "N passed, N failed".
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd) || exit 2
@@ -8,6 +9,7 @@ work=$(mktemp -d) || exit 2
 server="" second=""
 trap 'kill $server $second 2>/dev/null; rm -rf "$work"' EXIT
 passed=0 failed=0
+browser=$([ "${1:-}" = --without-browser ] || echo yes)
 unset CI # The reader's project has no lock file.
 
 for project in Runtime Core Gateway Client Testing Cli; do
@@ -43,35 +45,62 @@ answers() { # expected part, arguments of curl; asks again for 30 s
   done
 }
 
-try() { # name, reference
-  local folder="$work/$1" port=$((20000 + RANDOM % 10000)) answer=""
-  project "$@"
-  awk '/^```csharp/{on=1; next} on && /^```/{exit} on' "$root/README.md" >"$folder/Program.cs"
-  if build "$folder"; then
-    (cd "$folder" && Cluster__Secret=a-long-random-text Cluster__Store__Sqlite=data/cluster.db exec dotnet "bin/Release/net10.0/$1.dll" --urls "http://localhost:$port") >"$folder/log" 2>&1 &
-    server=$!
-    for _ in $(seq 150); do
-      answer=$(curl -s -X POST "http://localhost:$port/rooms/lobby?text=hello" -d '') && [[ $answer == *'"seq":2'* ]] && break
-      sleep 0.2
-    done
-    kill "$server" 2>/dev/null; wait "$server"; local code=$?
-    server=""
-    if [[ $answer == *'"seq":2'* ]] && [ "$code" = 0 ]; then passed=$((passed + 1)); return; fi
-  fi
-  echo "packages: the README's server failed from $1: ${answer:-no answer}, exit code ${code:-none}" >&2
-  tail -n 20 "$folder/build" "$folder/log" >&2 2>/dev/null
-  failed=$((failed + 1))
+block() { awk -v start="\`\`\`$1" '$0 == start {on=1; next} on && /^```/{exit} on' "$root/README.md"; }
+readme() { # name, reference
+  project "$@" && mkdir "$work/$1/wwwroot" && block csharp >"$work/$1/Program.cs" && block html >"$work/$1/wwwroot/index.html" && build "$work/$1"
 }
+# As on a machine of its own: another home, where the framework keeps its keys, and another folder.
+readme_node() { # project, node, URL
+  mkdir "$work/$1/$2" && cd "$work/$1/$2" && HOME=$PWD Cluster__Secret=a-long-random-text Cluster__Store__Sqlite=../data/cluster.db \
+    exec dotnet "../bin/Release/net10.0/$1.dll" --urls "$3" --Cluster:Node:Name "$2" >"../log.$2" 2>&1
+}
+token_of() { curl -s "$1/token?user=ann" | sed 's/.*"accessToken":"\([^"]*\)".*/\1/'; }
+stop() { kill "$server" && wait "$server" && server=""; }
+abandon() { kill $server $second 2>/dev/null; wait; server="" second=""; }
 
-try FromPackages "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />"
-try FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />"
+from_packages() {
+  local port=$((20000 + RANDOM % 10000)) api="$work/FromPackages/api"
+  local one=http://localhost:$port two=http://localhost:$((port + 1))
+  readme FromPackages "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />" || return
+  readme_node FromPackages one "$one" &
+  server=$!
+  answers '"ready"' "$one/health/ready" || return
+  readme_node FromPackages two "$two" &
+  second=$!
+  mkdir "$api" && ln -s "$root/node_modules" "$api" && cp "$root/tests/packages/api.mjs" "$api" || return
+  (cd "$api" && node_modules/.bin/openapi-typescript "$one/api/chat/openapi.json" -o api.d.ts >/dev/null &&
+    node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --target es2022 --module nodenext api.mjs) >&2 || return
+  answers '"ready"' "$two/health/ready" && timeout 60 node "$api/api.mjs" "$one" "$two" || return
+  if [ -n "$browser" ]; then timeout 120 node "$root/tests/packages/pages.mjs" readme "$one" $server || return; else stop || return; fi
+  server=$second second="" && stop
+}
+from_packages
+count "the README's server failed from the packages." "$work"/FromPackages/{build,log.one,log.two}
+abandon
+read -r csharp html <<<"$(block csharp | wc -l) $(block html | wc -l)"
+echo "The README's chat: $csharp lines of C#, $html of HTML."
+[ "$csharp" -le 25 ] && [ "$html" -le 5 ]
+count "the README's chat is longer than 25 lines of C# and 5 of HTML." /dev/null
+
+from_projects() {
+  local url=http://localhost:$((20000 + RANDOM % 10000))
+  readme FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />" || return
+  readme_node FromProjects one "$url" &
+  server=$!
+  answers '"ready"' "$url/health/ready" && answers 'customElements' "$url/_content/ActorCluster.Gateway/actor-cluster-room.js" &&
+    answers '"seq":1' -X PUT -H "Authorization: Bearer $(token_of "$url")" "$url/api/chat/rooms/lobby/members/me" && stop
+}
+from_projects
+count "the README's server failed from the projects." "$work"/FromProjects/{build,log.one}
+abandon
 
 usings() { printf '<Using Include="%s" />' "$@"; }
 project Manual "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />
   <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
-  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Gateway,Hosting,Jobs,Presence} Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting} \
-    Akka.{Persistence.Sql.Hosting,Remote.Hosting} System.Security.Claims)"
-awk -v to="$work/Manual" -f "$root/tests/packages/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,controllers}.md &&
+  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Feed,Gateway,Hosting,Jobs,Presence,Users} Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting} \
+    Akka.{Persistence.Sql.Hosting,Remote.Hosting} System.Security.Claims System.Text.Json)"
+awk -v to="$work/Manual" -f "$root/tests/packages/snippets.awk" "$root"/README.md \
+  "$root"/docs/{getting-started,existing-cluster,guide,controllers,users,custom-data,filters,feed,http-api}.md &&
   [ -e "$work/Manual/Example10.cs" ] && build "$work/Manual" -p:OutputType=Library
 count "an example of the manual does not compile." "$work/Manual/build"
 
@@ -97,6 +126,31 @@ existing_cluster() {
 }
 existing_cluster
 count "examples/existing-cluster failed." "$work"/shop/{build,log1,log2}
+abandon
+
+example() { # folder, assembly, URL, further arguments
+  cp -r "$root/examples/$1" "$work/example-$1" && build "$work/example-$1" || return
+  (cd "$work/example-$1" && exec dotnet "bin/Release/net10.0/$2.dll" --urls "${@:3}" >log 2>&1) &
+  server=$!
+  answers '"ready"' "$3/health/ready"
+}
+url=http://localhost:$((20000 + RANDOM % 10000))
+example shop Shop "$url" && answers Espresso -d '' -H "Authorization: Bearer $(curl -s "$url/token?user=c-42")" "$url/orders" &&
+  { [ -z "$browser" ] || timeout 120 node "$root/tests/packages/pages.mjs" shop "$url"; } && ! grep -a eyJ "$work/example-shop/log" && stop
+count "examples/shop failed." "$work"/example-shop/{build,log}
+abandon
+
+# The commands of its README, as they stand.
+moderation() {
+  local host=localhost:$((20000 + RANDOM % 10000)) said
+  example moderation Moderation "http://$host" --Cluster:Webhooks:archive:Url "http://$host/webhook" || return
+  said=$(awk '/^```sh/{on=1; next} /^```/{on=0} on' "$root/examples/moderation/README.md" | sed "s/localhost:8080/$host/" | bash 2>/dev/null)
+  [[ $said == *'Links are not allowed here.'* ]] && answers '["ann: pay with [card number]","ann: !rules",": No links, no card numbers."]' "$host/archive" &&
+    answers 401 -o /dev/null -w '%{http_code}' -d '{}' "$host/webhook" && stop
+}
+moderation
+count "examples/moderation failed." "$work"/example-moderation/{build,log}
+abandon
 
 # Akka's durable distributed data fails with any LightningDB but the one that it was built against.
 if specs=$(cat "$work"/cache/actorcluster.{runtime,core,gateway}/*/*.nuspec) && [[ $specs != *'id="LightningDB"'* ]]; then

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using ActorCluster.ChatRooms;
 using ActorCluster.Rooms;
 

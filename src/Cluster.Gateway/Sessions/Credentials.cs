@@ -43,7 +43,7 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
 
     private static string FaultOf(HttpContext context, ClusterGatewayOptions options) => context.User.Identity?.IsAuthenticated == true
         ? $"The sign-in has no user id of 1 to 64 characters in '{options.UserIdClaim ?? "Identity.Name' or 'sub"}'; " +
-            "set UserIdClaim in AddClusterGateway."
+            "sign in with one, or set UserIdClaim in AddClusterGateway."
         : WhyRejected(context.Request);
 
     private static string? ValueOf(ClaimsPrincipal principal, string type)

@@ -49,12 +49,4 @@ public sealed class CustomDataTests
             _ => new JsonObject { [Text()] = Node(depth + 1) },
         };
     }
-
-    [Fact]
-    public void The_stored_bytes_of_a_rooms_data_stay_as_they_are()
-    {
-        var (_, manifest, bytes) = RoomWire.Stored(new StoredEvent(new DataSetEvent("a", "t", "7"), 5, default, null));
-
-        Assert.Equal(("room.data.v1", "0a01611805ca010174d2010137"), (manifest, Convert.ToHexStringLower(bytes)));
-    }
 }

@@ -53,7 +53,7 @@ public sealed class MigrationTests(ITestOutputHelper output)
         }
 
         await TestNet.ServeAsync(ann, bob);
-        Assert.Equal(1L, server.Execute($"SELECT count(*) FROM actorcluster.ac_migration, pg_indexes WHERE feature = 'rooms' AND indexname = '{index}'"));
+        Assert.Equal(1L, server.Execute($"SELECT count(*) FROM actorcluster.ac_migration, pg_indexes WHERE feature = 'rooms' AND number = 1 AND indexname = '{index}'"));
         Assert.Equal("1", $"{server.Execute("SELECT schema_version FROM actorcluster.ac_cluster")}"); // Nodes of 54aa57a refuse a higher one.
     }
 

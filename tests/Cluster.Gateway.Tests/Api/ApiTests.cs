@@ -33,7 +33,7 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
         await SendAsync(other, "PUT rooms/keys/members/me");
 
         Assert.Equal("200 3", await SendAsync(one, "POST rooms/keys/messages", """{"text":"stamp"}""", "Idempotency-Key: k"));
-        Assert.Equal("200 3", await SendAsync(two, "POST rooms/KEYS/messages", """{ "text": "stamp" }""", "Idempotency-Key: \"k\""));
+        Assert.Equal("200 3", await SendAsync(two, "POST rooms/%20keys/messages", """{ "text": "stamp" }""", "Idempotency-Key: \"k\""));
         Assert.Equal("422 IdUsed", await SendAsync(two, "POST rooms/keys/messages", """{"text":"stamp","data":1}""", "Idempotency-Key: k"));
         Assert.Equal("200 4", await SendAsync(other, "POST rooms/keys/messages", """{"text":"stamp"}""", "Idempotency-Key: k"));
     }
