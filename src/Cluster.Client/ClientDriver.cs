@@ -148,7 +148,7 @@ internal sealed class ClientDriver : IAsyncDisposable
         }
         catch (WebSocketException) when (connection.SignInRejection is { } status)
         {
-            lock (_gate) return _session.SignInRejected((int)status);
+            lock (_gate) return _session.SignInRejected((int)status, hasCallback: _options.AccessToken is not null);
         }
         catch (Exception) when (connection.GivenUpBecause is not null)
         {

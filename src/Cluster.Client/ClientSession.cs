@@ -135,10 +135,11 @@ internal sealed class ClientSession
     }
 
     /// <summary>The server answered the upgrade with 401 or 403. Returns the reason for <see cref="Lost"/>.</summary>
-    public string SignInRejected(int status)
+    /// <remarks>A client without a token callback that was welcomed before keeps trying: its credentials may be renewed elsewhere.</remarks>
+    public string SignInRejected(int status, bool hasCallback)
     {
         if (UsesEarlierToken) return EarlierTokenRejected;
-        _fatalCode = ErrorCodes.NoUser;
+        if (hasCallback || ClientId.Length == 0) _fatalCode = ErrorCodes.NoUser;
         return $"The sign-in is missing or was rejected (HTTP {status}); check AccessToken, or the credentials that ConfigureSocket adds.";
     }
 

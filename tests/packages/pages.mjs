@@ -49,7 +49,7 @@ const scenarios = {
     assert.equal(await client(customer, own => own.join('\u0004c-42').catch(error => error.code)), 'UnknownUser');
     const stranger = await browser.newPage();
     await stranger.goto(`${url}/?user=nobody`);
-    await sees(stranger, 'sign in', 'error');
+    await stranger.getByText('You are not signed in.').waitFor();
   },
 };
 

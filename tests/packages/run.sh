@@ -47,7 +47,7 @@ answers() { # expected part, arguments of curl; asks again for 30 s
 
 block() { awk -v start="\`\`\`$1" '$0 == start {on=1; next} on && /^```/{exit} on' "$root/README.md"; }
 readme() { # name, reference
-  project "$@" && mkdir "$work/$1/wwwroot" && block csharp >"$work/$1/Program.cs" && block html >"$work/$1/wwwroot/index.html" && build "$work/$1"
+  project "$@" && mkdir "$work/$1/wwwroot" && block csharp >"$work/$1/Program.cs" && block html >"$work/$1/wwwroot/index.html"
 }
 # As on a machine of its own: another home, where the framework keeps its keys, and another folder.
 readme_node() { # project, node, URL
@@ -61,7 +61,8 @@ abandon() { kill $server $second 2>/dev/null; wait; server="" second=""; }
 from_packages() {
   local port=$((20000 + RANDOM % 10000)) api="$work/FromPackages/api"
   local one=http://localhost:$port two=http://localhost:$((port + 1))
-  readme FromPackages "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />" || return
+  readme FromPackages "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />" &&
+    build "$work/FromPackages" || return
   readme_node FromPackages one "$one" &
   server=$!
   answers '"ready"' "$one/health/ready" || return
@@ -85,6 +86,7 @@ count "the README's chat is longer than 25 lines of C# and 5 of HTML." /dev/null
 from_projects() {
   local url=http://localhost:$((20000 + RANDOM % 10000))
   readme FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />" || return
+  dotnet build "$work/FromProjects" -c Release -v quiet --nologo >"$work/FromProjects/build" 2>&1 || return
   readme_node FromProjects one "$url" &
   server=$!
   answers '"ready"' "$url/health/ready" && answers 'customElements' "$url/_content/ActorCluster.Gateway/actor-cluster-room.js" &&

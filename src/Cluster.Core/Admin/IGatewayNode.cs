@@ -18,9 +18,6 @@ internal interface IGatewayNode
     /// <summary>Client URLs of all members, and of those that went down in the last days: a page that one of them served may connect to any other.</summary>
     ImmutableArray<string> PageUrls { get; }
 
-    /// <summary>This node's client URL if it was derived from where the web server listens; otherwise empty.</summary>
-    string DerivedUrl => "";
-
     /// <summary>Values of <c>Cluster:Secret</c>: one, or two while it is rotated, the new one first.</summary>
     ImmutableArray<string> Secrets { get; }
 

@@ -63,8 +63,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,
         ManageCommand manage => Manage(manage, _members[manage.User].Role),
         DeleteCommand delete => Change(delete, _members[delete.User]),
-        SetDataCommand => RoomRefusal.NotAllowed,
         _ when _isClosed => RoomRefusal.Closed,
+        SetDataCommand => RoomRefusal.NotAllowed,
         SayCommand say when say.Found.Count < say.Files.Count => RoomRefusal.NoSuchFile,
         SayCommand say => say.ToEvent(),
         ChangeCommand change => Change(change, _members[change.User]),
@@ -118,7 +118,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     }
 
     private bool MaySetData(SetDataCommand set) =>
-        set.IsAdmin || (_members.TryGetValue(set.User, out var own) && (own.Role >= RoomRole.Moderator || _kind == RoomKind.Direct));
+        set.IsAdmin || (!_isClosed && _members.TryGetValue(set.User, out var own) && (own.Role >= RoomRole.Moderator || _kind == RoomKind.Direct));
 
     private RoomDecision Join(JoinCommand join)
     {

@@ -19,7 +19,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
 
     public override CommandIntent? Intent => Command.Intent;
 
-    public override bool IsRateLimited => Command.IsRateLimited;
+    public override bool IsRateLimited => Intent == CommandIntent.Speak;
 
     public override Rejection? Validate(Caller caller) => Command.Validate(RoomKey.KindOf(Room!));
 

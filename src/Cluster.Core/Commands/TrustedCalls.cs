@@ -64,7 +64,7 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     private static RoomReply ReplyOf(Rejection rejection) => rejection.Code switch
     {
         nameof(RoomRefusal.Filtered) or MessageFilters.Failed => new RoomReply(RoomRefusal.Filtered, 0, 0) { Reason = rejection.Message },
-        nameof(RoomRefusal.TextTooLong) => new RoomReply(RoomRefusal.TextTooLong, 0, 0),
+        var code when Enum.TryParse<RoomRefusal>(code, out var refusal) => new RoomReply(refusal, 0, 0),
         _ => throw FailureOf(rejection),
     };
 

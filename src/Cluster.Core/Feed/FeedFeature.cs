@@ -36,8 +36,9 @@ internal sealed class FeedFeature(NodeState node, ControllerRegistry controllers
     /// <summary>Adds a feed that tells a handler of the messages that users miss.</summary>
     /// <inheritdoc cref="Add" path="/exception" />
     public void AddMissed(string name, FeedOptions options, Func<IServiceProvider, IMissedMessageHandler> make) =>
-        Add(new FeedSetup(name, options, scope => new MissedMessages(journal.Names, scope.GetRequiredService<IPresence>(), () => make(scope)))
+        Add(new FeedSetup(name, options, (scope, sent, user, cancel) => make(scope).HandleAsync(new(user, sent.Room, sent.Entry), cancel))
         {
+            Recipients = (services, sent, cancel) => MissedMessages.ByWhomAsync(sent, journal.Names, services.GetRequiredService<IPresence>(), cancel),
             Wants = MissedMessages.MayConcernSomebody,
             Delay = MissedMessages.Delay,
         });
@@ -47,13 +48,14 @@ internal sealed class FeedFeature(NodeState node, ControllerRegistry controllers
     {
         var sender = new RoomWebhook(options);
         var feed = $"webhook-{name.ToLowerInvariant()}";
-        if (options.Types.Any(type => type != WebhookBody.Missed)) Add(new FeedSetup(feed, options.Feed, _ => sender) { Wants = sender.Wants });
+        if (options.Types.Any(type => type != WebhookBody.Missed))
+            Add(new FeedSetup(feed, options.Feed, (_, happened, _, cancel) => sender.HandleAsync(happened, cancel)) { Wants = sender.Wants });
         if (options.Types.Contains(WebhookBody.Missed)) AddMissed($"{feed}-missed", options.Feed, _ => sender);
     }
 
     public override void Configure(NodeContext context)
     {
-        if (presence.Plan is null && _setups.Find(setup => setup.Delay > TimeSpan.Zero) is { } missed)
+        if (presence.Plan is null && _setups.Find(setup => setup.Recipients is not null) is { } missed)
             throw new ClusterStartException($"Feed handler '{missed.Name}' needs to know who is offline. Call WithPresence().");
         foreach (var setup in _setups)
         {

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Rooms;
@@ -8,41 +7,25 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Feed;
 
-/// <summary>A feed handler as the application or the settings have given it.</summary>
-/// <param name="Name">The key of its cursor.</param>
-/// <param name="Options">Without faults.</param>
-/// <param name="Make">Creates the handler from the services of one event.</param>
-internal sealed record FeedSetup(string Name, FeedOptions Options, Func<IServiceProvider, IFeedHandler> Make)
-{
-    /// <summary>Events for which it returns false are passed over; null takes all.</summary>
-    public Func<FeedEvent, bool>? Wants { get; init; }
-
-    /// <summary>How old an event must be before it is delivered.</summary>
-    public TimeSpan Delay { get; init; }
-}
-
 /// <summary>The controller of one feed handler: reads the journal, delivers, and moves the cursor.</summary>
 internal sealed class FeedPump(FeedSetup setup, StoreAddress store, RoomJournal journal, IServiceProvider services, ILogger log) : IController
 {
-    private const int AbandonedCallsMax = 100;
-    private const int FailuresBeforeWarning = 3;
     private static readonly TimeSpan s_busyPause = TimeSpan.FromMilliseconds(40);
     private static readonly TimeSpan s_idlePause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_saveEvery = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_touchEvery = TimeSpan.FromHours(1);
 
-    private readonly ApplicationCalls _calls = new(services, setup.Options.Timeout, setup.Options.Concurrency + AbandonedCallsMax);
+    private readonly FeedDelivery _delivery = new(setup, journal, services, log);
     private long _behindSince;
     private long? _touchedAt;
     private volatile bool _isRunning;
-    private volatile string? _warning;
 
     /// <summary>The age of the oldest event that is not handled, in seconds; null while it runs on another node.</summary>
     public double? Lag => !_isRunning ? null
         : Volatile.Read(ref _behindSince) is > 0 and var since ? Math.Max(0, TimeSpan.FromTicks(DateTime.UtcNow.Ticks - since).TotalSeconds)
         : 0;
 
-    public string? Warning => _isRunning ? _warning : null;
+    public string? Warning => _isRunning ? _delivery.Warning : null;
 
     public async Task RunAsync(ControllerTerm term, CancellationToken stop)
     {
@@ -72,7 +55,7 @@ internal sealed class FeedPump(FeedSetup setup, StoreAddress store, RoomJournal 
             {
                 Interlocked.CompareExchange(ref _behindSince, DateTime.UtcNow.Ticks, 0);
                 // The node itself reports that the database is unavailable.
-                if (cause is not StoreUnavailableException && !StoreErrors.IsOfTheStore(cause)) Report(cause, FailuresBeforeWarning);
+                if (cause is not StoreUnavailableException && !StoreErrors.IsOfTheStore(cause)) _delivery.Report(cause, isLasting: true);
                 await Task.Delay(s_saveEvery, stop).ConfigureAwait(false);
             }
         }
@@ -95,7 +78,7 @@ internal sealed class FeedPump(FeedSetup setup, StoreAddress store, RoomJournal 
                 position = rows[^1].Position;
             }
             Volatile.Write(ref _behindSince, rows.Count == FeedReader.RowsMax ? rows[^1].Created : reader.HeldBackSince);
-            _warning = null;
+            _delivery.Warning = null;
             emptyReads = rows.Count > 0 || reader.HeldBackSince > 0 ? 0 : emptyReads + 1;
             var pause = (emptyReads > 100 ? s_idlePause : s_busyPause) - Stopwatch.GetElapsedTime(began);
             await Task.Delay(rows.Count == FeedReader.RowsMax || pause < TimeSpan.Zero ? TimeSpan.Zero : pause, stop).ConfigureAwait(false);
@@ -108,7 +91,8 @@ internal sealed class FeedPump(FeedSetup setup, StoreAddress store, RoomJournal 
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
         var cancel = ending.Token;
         var batch = new FeedBatch(rows);
-        var running = batch.RunAsync(setup.Options.Concurrency, row => DeliverAsync(row, term, cancel));
+        var readAt = Stopwatch.GetTimestamp();
+        var running = batch.RunAsync(setup.Options.Concurrency, row => _delivery.DeliverAsync(row, readAt, term, cancel));
         try
         {
             for (var saved = 0; saved < rows.Count;)
@@ -132,65 +116,10 @@ internal sealed class FeedPump(FeedSetup setup, StoreAddress store, RoomJournal 
         }
     }
 
-    private async Task DeliverAsync(FeedRow row, ControllerTerm term, CancellationToken cancel)
-    {
-        RestartPause? pauses = null;
-        for (var failures = 1; ; failures++)
-        {
-            cancel.ThrowIfCancellationRequested();
-            if (term.IsOver) await Task.Delay(Timeout.Infinite, cancel).ConfigureAwait(false);
-            try
-            {
-                await AttemptAsync(row, cancel).ConfigureAwait(false);
-                return;
-            }
-            catch (Exception cause) when (!cancel.IsCancellationRequested)
-            {
-                Report(cause, failures);
-                pauses ??= new RestartPause(TimeSpan.FromMilliseconds(250));
-                await Task.Delay(pauses.After(TimeSpan.Zero), cancel).ConfigureAwait(false);
-            }
-        }
-    }
-
-    private async Task AttemptAsync(FeedRow row, CancellationToken cancel)
-    {
-        var item = row.Item!;
-        if (item.Event is EditedEvent edit)
-            item = item with { Event = edit.WithContentOf((await journal.FindAsync(row.Room!, edit.Of).ConfigureAwait(false))?.Event, item.Seq) };
-        var happened = FeedEvent.Of(row.Room!, item);
-        if (setup.Wants?.Invoke(happened) == false) return;
-        if (setup.Delay > TimeSpan.Zero && happened.Entry.At + setup.Delay - DateTimeOffset.UtcNow is { Ticks: > 0 } early)
-        {
-            await Task.Delay(early < setup.Delay ? early : setup.Delay, cancel).ConfigureAwait(false); // The room's node may have a fast clock.
-            if (await journal.FindAsync(row.Room!, item.Seq).ConfigureAwait(false) is { } current) happened = FeedEvent.Of(row.Room!, current.ToItem(item.Seq));
-            if (setup.Wants?.Invoke(happened) == false) return;
-        }
-        await _calls.RunAsync(
-            async (scope, limit) =>
-            {
-                await setup.Make(scope).HandleAsync(happened, limit).ConfigureAwait(false);
-                return true;
-            },
-            cancel).ConfigureAwait(false);
-    }
-
     private async Task TouchIfDueAsync(FeedCursor cursor)
     {
         if (_touchedAt is { } last && Stopwatch.GetElapsedTime(last) < s_touchEvery) return;
         await cursor.TouchAsync().ConfigureAwait(false);
         _touchedAt = Stopwatch.GetTimestamp();
     }
-
-    private void Report(Exception cause, int failures)
-    {
-        if (_calls.IsTimeToReport()) log.FeedFailed(cause, setup.Name);
-        if (failures >= FailuresBeforeWarning) _warning = $"Feed handler {setup.Name} keeps failing, and later events wait for it. The log has the cause.";
-    }
-}
-
-internal static partial class FeedLog
-{
-    [LoggerMessage(2310, LogLevel.Warning, "Feed handler {Name} failed, and gets the same event again. Further failures are logged every 10 s.")]
-    public static partial void FeedFailed(this ILogger log, Exception cause, string name);
 }

@@ -5,7 +5,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Feed;
 
 /// <summary>Finds the users who have missed a message that was meant for them.</summary>
-internal sealed class MissedMessages(DisplayNames names, IPresence presence, Func<IMissedMessageHandler> handlerOf) : IFeedHandler
+internal static class MissedMessages
 {
     /// <summary>Longer than a user counts as online after their last connection has closed.</summary>
     public static readonly TimeSpan Delay = TimeSpan.FromSeconds(5);
@@ -14,14 +14,14 @@ internal sealed class MissedMessages(DisplayNames names, IPresence presence, Fun
         happened is { Conference: null, Entry: { Kind: RoomEntryKind.Said, IsOff: false } message }
         && (RoomKey.KindOf(happened.Room) == RoomKind.Direct || message.Text.Contains('@', StringComparison.Ordinal));
 
-    public async Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel)
+    public static async Task<List<string>> ByWhomAsync(FeedEvent sent, DisplayNames names, IPresence presence, CancellationToken cancel)
     {
-        var (room, message) = feedEvent;
-        var unread = await names.YetToReadAsync(room, message.Seq).ConfigureAwait(false);
-        var meant = RoomKey.KindOf(room) == RoomKind.Direct ? unread.Select(member => member.User) : Mentions.In(message.Text, unread);
-        if (meant.Where(user => user != message.User).ToList() is not { Count: > 0 } users) return;
-        var online = await presence.OnlineAsync(users, cancel).ConfigureAwait(false);
-        foreach (var user in users.Except(online))
-            await handlerOf().HandleAsync(new MissedMessage(user, room, message), cancel).ConfigureAwait(false);
+        var (room, message) = sent;
+        var members = await names.MembersAsync(room).ConfigureAwait(false);
+        var unread = members.Where(member => member.ReadTo < message.Seq && member.User != message.User).Select(member => member.User);
+        List<string> meant = RoomKey.KindOf(room) == RoomKind.Direct
+            ? [.. unread]
+            : [.. Mentions.In(message.Text, members.ConvertAll(member => (member.User, member.Name))).Intersect(unread)];
+        return meant.Count == 0 ? meant : [.. meant.Except(await presence.OnlineAsync(meant, cancel).ConfigureAwait(false))];
     }
 }

@@ -20,9 +20,6 @@ internal abstract record RoomCommand(string User)
     /// <summary>What all members must announce because of the fields that it uses; null for nothing.</summary>
     public virtual string? Capability => null;
 
-    /// <summary>It counts as a message against the rate limits.</summary>
-    public virtual bool IsRateLimited => Intent == CommandIntent.Speak;
-
     /// <summary>The length of all its texts but the user's name, which bounds its size on the wire.</summary>
     public virtual int TextLength => 0;
 

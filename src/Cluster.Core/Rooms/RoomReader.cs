@@ -38,8 +38,10 @@ internal sealed class RoomReader : IRoomFollower, IDisposable
             Cursor = after ??= last;
             if (!isHere && last is not null)
             {
-                if (await relay.ReadAsync(after!.Value, PageItems).WaitAsync(cancel).ConfigureAwait(false) is { } read) items.AddRange(read);
-                else await Task.Delay(StorePause, cancel).ConfigureAwait(false);
+                if (await relay.ReadAsync(after!.Value, PageItems).WaitAsync(cancel).ConfigureAwait(false) is not { } read)
+                    await Task.Delay(StorePause, cancel).ConfigureAwait(false);
+                else if (read.Count > 0) items.AddRange(read);
+                else if (!relay.IsOutdated) Cursor = after = last; // The retention has removed all that lay between.
             }
             foreach (var item in items)
             {

@@ -88,12 +88,16 @@ internal sealed class RoomStream
     /// <summary>Whoever reads the message from here gets it as it is now.</summary>
     private void Amend(RoomItem by)
     {
-        if (by.Event is not ChangedEvent changed || At(changed.Of) is not { Event: SaidEvent message } item) return;
-        var now = changed.Apply(message, by.Seq);
-        if (now == message) return;
-        Replace(item, now);
-        // Its former text goes wherever it stood.
-        if (changed is not ReactedEvent && At(message.EditedBy) is { Event: EditedEvent edited } former && former.Seq < by.Seq) Replace(former, edited.WithoutContent());
+        if (by.Event is not ChangedEvent changed) return;
+        if (At(changed.Of) is { Event: SaidEvent message } item && changed.Apply(message, by.Seq) is var now && now != message) Replace(item, now);
+        if (changed is ReactedEvent) return;
+        // Its former content goes wherever it stood, also if the message itself is older than the window.
+        for (var seq = by.Seq - 1; seq > Math.Max(Before, changed.Of); seq--)
+        {
+            if (At(seq) is not { Event: EditedEvent edited } former || edited.Of != changed.Of) continue;
+            if (edited.Text is not null) Replace(former, edited.WithoutContent());
+            return;
+        }
     }
 
     private RoomItem? At(long seq) => seq > Before && seq <= Last ? _window[(int)(seq - Before) - 1] : null;

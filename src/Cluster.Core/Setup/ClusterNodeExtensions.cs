@@ -45,7 +45,7 @@ public static class ClusterNodeExtensions
         var node = ClusterNode.Add(akka, state, section, controllers => new OwnClusterFeature(state, controllers, ClusterSecret.Of(options.Secrets), known));
         node.Doubts.AddRange([.. doubts, .. imported.Warnings, .. AkkaNeighbours.Settle(akka)]);
         akka.AddHocon(AkkaDefaults.For(options), HoconAddMode.Append).AddSetup(node.Get<OwnClusterFeature>().Ways);
-        CoreFeatures.Add(akka, node, new OptionsFeature(options, section.Path, node.Doubts) { OwnsCluster = true, Ignored = ignored, Imported = imported.Keys });
+        CoreFeatures.Add(akka, node, new OptionsFeature(state, options, section.Path, node.Doubts) { Ignored = ignored, Imported = imported.Keys });
         return akka.WithActors(async (system, _) => await node.Stages.StartAsync(system).ConfigureAwait(false));
     }
 

@@ -87,6 +87,6 @@ internal static class CoreFeatures
         if (unread.AddRange(ClusterOptionsValidator.FaultsInExistingCluster(options)) is { IsEmpty: false } faults)
             throw new ClusterStartException(string.Join('\n', faults));
         node.Doubts.AddRange([.. doubts.Except(node.Doubts)]);
-        return new OptionsFeature(options, node.Settings.Path, node.Doubts) { Ignored = ignored };
+        return new OptionsFeature(node.State, options, node.Settings.Path, node.Doubts) { Ignored = ignored };
     }
 }

@@ -19,7 +19,8 @@ public static class FeedExtensions
     public static AkkaConfigurationBuilder WithFeedHandler<T>(this AkkaConfigurationBuilder akka, string name, Action<FeedOptions>? configure = null)
         where T : class, IFeedHandler
     {
-        FeedOf(akka).Add(new FeedSetup(name.ToLowerInvariant(), OptionsOf(configure), FactoryOf<T>()));
+        var make = FactoryOf<T>();
+        FeedOf(akka).Add(new(name.ToLowerInvariant(), OptionsOf(configure), (scope, happened, _, cancel) => make(scope).HandleAsync(happened, cancel)));
         return akka;
     }
 

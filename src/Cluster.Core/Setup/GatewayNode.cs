@@ -24,9 +24,8 @@ internal sealed class GatewayNode(
 
     public ImmutableArray<string> Origins { get; } = options.OriginList;
 
-    public ImmutableArray<string> PageUrls => [.. Lives.Select(l => l.Url).Where(url => url.Length > 0).Distinct(StringComparer.Ordinal)];
-
-    public string DerivedUrl => options.Node.IsClientsDerived ? options.Node.Clients : "";
+    public ImmutableArray<string> PageUrls =>
+        [.. Lives.Select(l => l.Url.Length > 0 ? l.Url : l.ListenUrl()).Where(url => url.Length > 0).Distinct(StringComparer.Ordinal)];
 
     public ImmutableArray<string> Secrets => admin.Secrets;
 

@@ -110,7 +110,9 @@ internal static class ApiQueries
 
     public static async Task UsersAsync(ApiCall call)
     {
-        var profiles = await call.AskAsync(new UsersRequest(call.Input.List("users"), call.Input.Text("text"), LimitOf(call))).ConfigureAwait(false);
+        var (asked, _) = await call.ResolveAsync(call.Bare("users") with { Users = call.Input.List("users") }).ConfigureAwait(false);
+        var request = new UsersRequest(asked.Users, call.Input.Text("text"), LimitOf(call)) { Unknown = asked.Unknown.Length };
+        var profiles = await call.AskAsync(request).ConfigureAwait(false);
         await call.ReplyAsync(w => UserFrames.WriteProfiles(w, profiles)).ConfigureAwait(false);
     }
 

@@ -21,8 +21,12 @@ public static class ClusterApiEndpoint
     {
         var gatewayOf = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
         var group = endpoints.MapGroup(prefix);
+        var limits = new ApiLimits();
         foreach (var (method, pattern, handle) in Routes(new ApiCommands()))
-            group.MapMethods(pattern, [method], context => ApiCall.ServeAsync(context, gatewayOf(), handle));
+        {
+            var limited = limits.Around(pattern, handle);
+            group.MapMethods(pattern, [method], context => ApiCall.ServeAsync(context, gatewayOf(), limited));
+        }
         group.MapGet("/openapi.json", DescribeAsync);
         return group;
     }

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway;
 
@@ -20,7 +21,7 @@ internal sealed class HandshakeFilter : IStartupFilter
         {
             if (context.Request.Headers.SecWebSocketVersion.Count == 0) return inner(context);
             AccessTokens.MoveToHeader(context.Request.Headers);
-            return context.Request.Headers.Origin.Count == 0 ? inner(context) : ServeBrowserAsync(context, inner, explain);
+            return ServeAsync(context, inner, explain);
         });
         next(app);
     };
@@ -35,7 +36,7 @@ internal sealed class HandshakeFilter : IStartupFilter
     public static string? ProtocolOf(HttpContext context) =>
         context.WebSockets.WebSocketRequestedProtocols.Contains(AccessTokens.Protocol) ? AccessTokens.Protocol : null;
 
-    private static async Task ServeBrowserAsync(HttpContext context, RequestDelegate inner, RequestDelegate explain)
+    private static async Task ServeAsync(HttpContext context, RequestDelegate inner, RequestDelegate explain)
     {
         await inner(context).ConfigureAwait(false);
         if (context.Response is { HasStarted: false, StatusCode: 302 or 401 or 403 } && context.GetEndpoint()?.Metadata.GetMetadata<GatewayEndpoint>() is not null)
@@ -45,6 +46,13 @@ internal sealed class HandshakeFilter : IStartupFilter
     private static Task ExplainAsync(HttpContext context)
     {
         if (!context.WebSockets.IsWebSocketRequest) return Task.CompletedTask;
+        // Such a node may be unable to check a valid token, and a client that is told NoUser tries no other one.
+        if (context.RequestServices.GetRequiredService<ClusterGateway>() is { TakesClients: false } gateway)
+        {
+            context.Response.Clear();
+            return SayByeAsync(context, "NotServing", gateway.NotServing);
+        }
+        if (context.Request.Headers.Origin.Count == 0) return Task.CompletedTask;
         var reason = context.Response.StatusCode == StatusCodes.Status403Forbidden
             ? "This user may not connect here."
             : Credentials.WhyRejected(context.Request);

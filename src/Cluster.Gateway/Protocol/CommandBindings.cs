@@ -48,7 +48,8 @@ internal static class CommandBindings
             To.Nobody, (_, _) => new OwnRoomsRequest(), (json, rooms, asked) => RoomFrames.WriteOwn(json, rooms, asked.Caller.User)),
         ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(To.Nobody, (_, f) => new PresenceQuery(f.Users) { Unknown = f.Unknown.Length }, WriteOnline),
         ["users"] = new QueryBinding<IReadOnlyList<UserProfile>>(
-            To.Nobody, (_, f) => new UsersRequest(f.Users, f.Text, f.Limit), (json, profiles, _) => UserFrames.WriteProfiles(json, profiles)),
+            To.Nobody, (_, f) => new UsersRequest(f.Users, f.Text, f.Limit) { Unknown = f.Unknown.Length },
+            (json, profiles, _) => UserFrames.WriteProfiles(json, profiles)),
         ["renew"] = new(To.Nobody),
         ["status"] = new QueryBinding<Nothing>(
             To.Nobody, (_, f) => new StatusRequest(f.Fields.Show!.Value, f.Text ?? ""),

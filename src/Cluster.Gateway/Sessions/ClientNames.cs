@@ -6,7 +6,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>Turns the names that one client uses into the keys of rooms and the ids of users.</summary>
-/// <remarks><see cref="KeyOf"/> is thread-safe. The other calls come one at a time, and throw <see cref="HostException"/> if there is no answer.</remarks>
+/// <remarks>Thread-safe. Asynchronous calls throw <see cref="HostException"/> if there is no answer.</remarks>
 /// <param name="user">The client's user.</param>
 /// <param name="host">Has the rooms.</param>
 /// <param name="directory">Null if the application has none: names of users are then taken as they are.</param>
@@ -15,7 +15,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     private const int PartnersMax = 2 * GatewayLimits.RoomsPerSession;
 
     /// <summary>A stream keeps the name by which the client opened it, so what a name means does not change on a connection.</summary>
-    private volatile ImmutableDictionary<string, string> _partners = ImmutableDictionary<string, string>.Empty;
+    private ImmutableDictionary<string, string> _partners = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>The room that the client means, however it spells the name; null if no room can have that name.</summary>
     public string? KeyOf(string room)
@@ -30,18 +30,15 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         };
     }
 
-    /// <summary>Resolves the direct conversations among some rooms. Returns those whose other user nobody is.</summary>
-    public async Task<List<string>> LearnAsync(Caller caller, IEnumerable<string> rooms)
+    /// <summary>Resolves the other user of a direct conversation. False if there is no such user.</summary>
+    public async ValueTask<bool> LearnAsync(Caller caller, string room)
     {
-        var names = rooms.Where(IsUnresolved).Select(RoomKey.NameOf).Distinct(StringComparer.Ordinal).ToList();
-        if (names.Count == 0) return names;
-        var ids = await directory!.ResolveAsync(caller, names).ConfigureAwait(false);
-        foreach (var (name, id) in ids)
-        {
-            if (_partners.Count < PartnersMax) _partners = _partners.SetItem(name, id);
-            else if (name != id) throw new HostException(HostFailure.Faulted, $"This connection has named {PartnersMax} users; use their ids, or reconnect.");
-        }
-        return names.FindAll(name => !ids.ContainsKey(name));
+        if (!IsUnresolved(room)) return true;
+        var name = RoomKey.NameOf(room);
+        if (!(await directory!.ResolveAsync(caller, [name]).ConfigureAwait(false)).TryGetValue(name, out var id)) return false;
+        if (_partners.Count < PartnersMax) ImmutableInterlocked.TryAdd(ref _partners, name, id);
+        else if (name != id) throw new HostException(HostFailure.Faulted, $"This connection has named {PartnersMax} users; use their ids, or reconnect.");
+        return true;
     }
 
     public bool NeedsDirectory(ClientFrame.Command command) => directory is not null
@@ -52,9 +49,9 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     {
         if (!NeedsDirectory(command)) return Result.Of(command);
         // A conversation with a user who was deleted since can still be read.
-        if (command.Room is { } room && await LearnAsync(caller, [room]).ConfigureAwait(false) is [var nobody]
+        if (command.Room is { } room && !await LearnAsync(caller, room).ConfigureAwait(false)
             && (command.Name is "say" or "attach" || (await host.StandingAsync(KeyOf(room)!, user).ConfigureAwait(false)).JoinedSeq == 0))
-            return UserLookup.Unknown(nobody);
+            return UserLookup.Unknown(RoomKey.NameOf(room));
         return HasUsers(command) ? Result.Of(await WithUsersAsync(caller, command).ConfigureAwait(false))
             : command.Name == "do" && ChatNames.IsUser(WhomOf(command)) ? await WithWhomAsync(caller, command).ConfigureAwait(false)
             : Result.Of(command);
@@ -63,7 +60,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     private static string WhomOf(ClientFrame.Command command) => command.Conference?.Whom ?? command.Fields.Whom;
 
     private static bool HasUsers(ClientFrame.Command command) =>
-        command is { Name: "presence" or "watch", Users.Length: > 0 and <= GatewayLimits.WatchedMax };
+        command is { Name: "presence" or "watch" or "users", Users.Length: > 0 and <= GatewayLimits.WatchedMax };
 
     private bool IsUnresolved(string room) => directory is not null && RoomKey.KindOf(room) == RoomKind.Direct
         && RoomKey.NameOf(room) is var name && name != user && ChatNames.IsUser(name) && !_partners.ContainsKey(name);

@@ -10,6 +10,9 @@ public sealed class ClusterGatewayOptions
     /// </summary>
     public string? UserIdClaim { get; set; }
 
-    /// <summary>The claim that is shown to other users; <c>name</c> by default, and null for none.</summary>
-    public string? DisplayNameClaim { get; set; } = "name";
+    /// <summary>
+    /// The claim that is shown to other users; empty for none. By default it is <c>name</c>, unless the user id is
+    /// <c>Identity.Name</c>, which may be a pseudonym.
+    /// </summary>
+    public string? DisplayNameClaim { get; set; }
 }

@@ -32,7 +32,8 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
         var expiry = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Properties?.ExpiresUtc ?? ExpiryOf(principal);
         var user = options.UserIdClaim is { } claim ? ValueOf(principal, claim) : principal.Identity?.Name ?? ValueOf(principal, "sub");
         if (user is null || !ChatNames.IsUser(user)) return new(principal, expiry) { Fault = FaultOf(context, options) };
-        var shown = options.DisplayNameClaim is { } name && ValueOf(principal, name) is { } value ? DisplayNames.Clean(value) : "";
+        var name = options.DisplayNameClaim ?? (user == principal.Identity?.Name ? "" : "name");
+        var shown = name.Length > 0 && ValueOf(principal, name) is { } value ? DisplayNames.Clean(value) : "";
         return new(principal, expiry) { User = user, DisplayName = shown.Length == 0 || shown == user ? null : shown };
     }
 

@@ -25,6 +25,6 @@ public enum RoomWish
     /// <summary>The user joins a room or a conference.</summary>
     Join,
 
-    /// <summary>The user sends or changes a message.</summary>
+    /// <summary>The user sends or changes a message, or sets a room's data.</summary>
     Speak,
 }

@@ -74,6 +74,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public bool TakesClients => !_isStopped && !_node.IsBackEnd && _node.Readiness.IsReady;
 
+    public string NotServing => $"Node {NodeName} cannot serve now; try the next host.";
+
     public string Full => $"Node {NodeName} has {ConnectionsMax} connections, as many as it takes (Cluster:Limits:Connections); try the next host.";
 
     /// <summary>For all clients of this node, so that they share its rate limits.</summary>
@@ -124,7 +126,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         var credentials = handshake.Credentials;
         if (!TakesClients)
         {
-            await SayByeAsync(socket, "NotServing", $"Node {NodeName} cannot serve now; try the next host.").ConfigureAwait(false);
+            await SayByeAsync(socket, "NotServing", NotServing).ConfigureAwait(false);
             return;
         }
         if (credentials.User is null)
@@ -139,7 +141,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         }
 
         await DisplayNames.NoteAsync(credentials).ConfigureAwait(false);
-        var session = new GatewaySession(this, socket, handshake, _log) { IsToldOfHosts = MayKnowHosts(handshake) };
+        var session = new GatewaySession(this, socket, handshake, _log) { CameByListenUrl = CameByListenUrl(handshake) };
         _sessions[session] = 0;
         if (_isStopped) await SendAwayAsync(session, "The node stops.").ConfigureAwait(false); // It did not see this one.
         await session.RunAsync().ConfigureAwait(false);
@@ -166,7 +168,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     /// <summary>Where a client may connect, in fail-over order; those of equal rank by age.</summary>
     public ImmutableArray<ChatNode> Hosts(GatewaySession session, bool withSelf) =>
     [
-        .. _host.Nodes.Where(node => session.IsToldOfHosts && node.Url.Length > 0 && (withSelf || node.Name != NodeName)).OrderBy(node => _node.Affinity switch
+        .. _host.Nodes.Select(node => session.CameByListenUrl && node.Url.Length == 0 ? node with { Url = node.ListenUrl } : node)
+            .Where(node => node.Url.Length > 0 && (withSelf || node.Name != NodeName)).OrderBy(node => _node.Affinity switch
         {
             Affinity.User => HostRanks.For(node.Name, session.User),
             Affinity.Ip => HostRanks.For(node.Name, $"{session.From?.MapToIPv6()}"),
@@ -212,15 +215,13 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         Uri.TryCreate(url, UriKind.Absolute, out var known) && page.Port == known.Port && (page.Host == known.Host || (page.IsLoopback && known.IsLoopback));
 
     /// <summary>An address that nobody has configured may be one behind a proxy, so only clients that came by it learn of the others.</summary>
-    private bool MayKnowHosts(Handshake handshake)
+    private bool CameByListenUrl(Handshake handshake)
     {
-        var request = handshake.Context.Request;
-        var may = _node.DerivedUrl.Length == 0
-            || (handshake.IsDirect && Uri.TryCreate($"{request.Scheme}://{request.Host}", UriKind.Absolute, out var used) && IsSame(used, _node.DerivedUrl));
-        if (_hasWarnedOfHosts == 0 && _host.Nodes is { Length: > 1 } nodes && (!may || nodes.All(node => node.Url.Length == 0))
-            && handshake.IsDirect && Interlocked.Exchange(ref _hasWarnedOfHosts, 1) == 0)
-            _log.NoFailOver();
-        return may;
+        var (request, nodes) = (handshake.Context.Request, _host.Nodes);
+        if (nodes.FirstOrDefault(node => node.Name == NodeName) is not { Url: "" } self || !handshake.IsDirect) return false;
+        if (Uri.TryCreate($"{request.Scheme}://{request.Host}", UriKind.Absolute, out var used) && IsSame(used, self.ListenUrl)) return true;
+        if (nodes.Length > 1 && nodes.All(node => node.Url.Length == 0) && Interlocked.Exchange(ref _hasWarnedOfHosts, 1) == 0) _log.NoFailOver();
+        return false;
     }
 
     private Task SendAwayAsync(GatewaySession session, string reason) => session.GoAwayAsync(ServerFrames.GoAway(reason, Hosts(session, withSelf: false)), GoAwayLimit);

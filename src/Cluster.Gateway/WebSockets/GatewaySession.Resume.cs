@@ -35,6 +35,7 @@ internal sealed partial class GatewaySession
             var pause = LeaveComesWithin;
             try
             {
+                await _names.LearnAsync(_caller, room).ConfigureAwait(false);
                 var standing = await _host.StandingAsync(KeyOf(room)!, User).ConfigureAwait(false);
                 if (standing.JoinedSeq > 0 ? await ContinueAsync(resumed, standing).ConfigureAwait(false) : IsToldOfAbsence(resumed, isGone)) return;
                 isGone = true;

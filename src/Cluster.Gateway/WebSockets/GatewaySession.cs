@@ -57,7 +57,7 @@ internal sealed partial class GatewaySession : IRoomSubscriber
 
     public IPAddress? From { get; }
 
-    public bool IsToldOfHosts { get; init; }
+    public bool CameByListenUrl { get; init; }
 
     public ClientId Client => _client;
 
@@ -155,14 +155,6 @@ internal sealed partial class GatewaySession : IRoomSubscriber
         Answer(ServerFrames.Welcome(
             _client.ToString(), _gateway.Tokens.Issue(User, _client, now), resumed: hello.Token is not null, _gateway.NodeName, User, _spreadMs,
             _gateway.Hosts(this, withSelf: true), Credentials.ExpiresAt - now));
-        try
-        {
-            await _names.LearnAsync(_caller, hello.Rooms.Select(room => room.Room)).ConfigureAwait(false);
-        }
-        catch (HostException failure)
-        {
-            return Refuse("NotServing", failure.Message);
-        }
         foreach (var room in hello.Rooms) Resume(room);
         return true;
     }

@@ -17,4 +17,11 @@ internal enum HostState
 /// <param name="Name">Node name.</param>
 /// <param name="Url">Where clients reach it; empty for nowhere.</param>
 /// <param name="Description">For people.</param>
-internal sealed record ChatNode(string Name, string Url, string Description = "");
+internal sealed record ChatNode(string Name, string Url, string Description = "")
+{
+    /// <summary>Begins the capability by which a node without a configured URL says where it listens. Older releases pass over it.</summary>
+    public const string ListensAt = "actorcluster:listens-at=";
+
+    /// <summary>Where its web server listens, if no URL is configured. It may be an address behind a proxy.</summary>
+    public string ListenUrl { get; init; } = "";
+}

@@ -97,6 +97,10 @@ internal sealed record Life
         Capacity = options.Node.Capacity,
     };
 
+    /// <inheritdoc cref="ChatNode.ListenUrl" />
+    public string ListenUrl() =>
+        CommaList.Split(Roles).FirstOrDefault(role => role.StartsWith(ChatNode.ListensAt, StringComparison.Ordinal))?[ChatNode.ListensAt.Length..] ?? "";
+
     public bool Is(UniqueAddress member) => member.Uid == Uid && member.Address.ToString() == Address;
 
     public bool Has(string role) => role.Length > 0 && Roles.Split(',', StringSplitOptions.TrimEntries).Contains(role);

@@ -93,7 +93,10 @@ internal sealed class NodeState : INodeView
                 .. from member in Cluster.Get(System).State.Members.Where(m => m.Status == MemberStatus.Up).Order(Member.AgeOrdering)
                    let row = rows.Find(life => life.Is(member.UniqueAddress))
                    where row is not null
-                   select new ChatNode(row.Name, row.Mode == NodeMode.BackEnd ? "" : row.Url, row.Description),
+                   select new ChatNode(row.Name, row.Mode == NodeMode.BackEnd ? "" : row.Url, row.Description)
+                   {
+                       ListenUrl = row.Mode == NodeMode.BackEnd ? "" : row.ListenUrl(),
+                   },
             ];
         }
     }

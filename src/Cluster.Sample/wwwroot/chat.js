@@ -41,7 +41,7 @@ $('room-name').addEventListener('keydown', event => {
 $('open').addEventListener('submit', event => {
   event.preventDefault();
   const [name, way] = [$('room-name').value.trim(), event.submitter?.value ?? 'room'];
-  if (name) attempt(() => choose(() => way === 'private' ? rooms.create(privateRoom(crypto.randomUUID()), name) : rooms.open(way === 'direct' ? directRoom(name) : name)));
+  if (name) attempt(() => choose(async () => way === 'private' ? rooms.create(privateRoom(crypto.randomUUID()), name) : rooms.open(way === 'direct' ? directRoom((await client.users([name])).profiles[0]?.user ?? name) : name)));
 });
 $('back').addEventListener('click', () => {
   $('chat').dataset.view = 'rooms';

@@ -81,8 +81,10 @@ public sealed class ChatRoomsDataTests(ITestOutputHelper output)
 
         Assert.Equal(RoomRefusal.NotAllowed, (await rooms.SetDataAsync("shop", "kim", "support", s_open)).Refusal);
         Assert.Equal(2, (await rooms.SetDataAsync(team, "eve", "support", s_open)).Seq);
+        await rooms.DoAsync(team, "eve", RoomAct.Close);
+        Assert.Equal(RoomRefusal.Closed, (await rooms.SetDataAsync(team, "eve", "", null)).Refusal);
 
-        Assert.Equal(new RoomInfo(team) { Title = "Team", Topic = "Plans", Type = "support", Data = s_open, Members = 1, Head = 2 }, await rooms.InfoAsync(team));
+        Assert.Equal(new RoomInfo(team) { Title = "Team", Topic = "Plans", Type = "support", Data = s_open, Members = 1, Head = 3 }, await rooms.InfoAsync(team));
         Assert.Null(await rooms.InfoAsync("nowhere"));
         Assert.Equal("support", (await rooms.RoomsOfAsync("eve")).Single(own => own.Room == team).Type);
         Assert.Equal([new("eve", RoomRole.Owner), new MemberRole("kim", RoomRole.Member)], await rooms.RolesAsync("shop"));

@@ -28,7 +28,8 @@ public sealed class MessageFilterTests(ITestOutputHelper output)
         var card = await rooms.SendAsync("lobby", "eve", new("darn") { Type = "card", Data = JsonElement.Parse("[1]") });
         Assert.Equal(("lobby", "eve", "darn", "card", "[1]"), _seen.Select(m => (m.Room, m.User, m.Text, m.Type, $"{m.Data}")).Single());
         Assert.Equal("No spam.", (await rooms.EditAsync("lobby", "eve", card.Seq, "spam")).Reason);
-        Assert.Equal(card.Seq, _seen.Last().EditOf);
+        Assert.Equal((card.Seq, "card"), (_seen.Last().EditOf, _seen.Last().Type));
+        Assert.Equal(RoomRefusal.NoSuchMessage, (await rooms.EditAsync("lobby", "eve", 99, "early")).Refusal);
 
         foreach (var text in (string[])["only once", "stamp"])
         {

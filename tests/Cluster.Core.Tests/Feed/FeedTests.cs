@@ -19,6 +19,7 @@ public sealed class FeedTests(ITestOutputHelper output)
     private readonly ConcurrentQueue<FeedEvent> _handled = [];
     private readonly ConcurrentQueue<MissedMessage> _missed = [];
     private Func<FeedEvent, Task> _before = _ => Task.CompletedTask;
+    private int _pushes;
 
     [Fact]
     public async Task A_handler_gets_every_event_in_each_rooms_order_although_its_node_crashes()
@@ -77,19 +78,36 @@ public sealed class FeedTests(ITestOutputHelper output)
         await using var net = Net(akka => akka.WithMissedMessageHandler<Recorder>("push"));
         var node = (await net.StartInOrderAsync("ann"))[0];
         var (rooms, direct) = (node.Rooms, RoomName.Direct("eve", "away"));
-        foreach (var user in (string[])["eve", "away", "online", "reader", "silent", "u17"]) await rooms.JoinAsync("lobby", user);
+        foreach (var user in (string[])["eve", "away", "online", "reader", "silent", "u17", "kim", "kim ray"]) await rooms.JoinAsync("lobby", user);
         await node.Get<IChatHost>().SetDisplayNameAsync("u17", "Ann Lee");
         await rooms.JoinAsync(direct, "eve");
         using var connection = node.Get<IPresence>().Hold("online");
 
         var regretted = await rooms.SayAsync("lobby", "eve", "@silent oops");
         await rooms.DeleteAsync("lobby", "eve", regretted.Seq);
-        var mention = await rooms.SayAsync("lobby", "eve", "@AWAY, @online, @reader, @stranger, @eve and @ann lee: look");
+        var mention = await rooms.SayAsync("lobby", "eve", "@AWAY, @online, @reader, @stranger, @eve, @kim ray and @ann lee: look");
+        await rooms.ReadUpToAsync("lobby", "kim ray", mention.Seq);
         await rooms.ReadUpToAsync("lobby", "reader", mention.Seq);
         await rooms.SayAsync(direct, "eve", "call me");
 
         await TestCluster.UntilAsync("three are reported", () => _missed.Count, count => count >= 3);
         Assert.Equal([("away", direct), ("away", "lobby"), ("u17", "lobby")], _missed.Select(m => (m.User, m.Room)).OrderBy(m => $"{m}", StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_message_that_is_deleted_while_it_waits_is_delivered_without_its_text()
+    {
+        await using var net = Net(akka => akka.WithFeedHandler<Recorder>("late"));
+        var rooms = (await net.StartInOrderAsync("ann"))[0].Rooms;
+        _before = e => e.Entry.Text == "regret" ? throw new InvalidOperationException("The receiver is down.") : Task.CompletedTask;
+        await rooms.JoinAsync("lobby", "eve");
+        var message = await rooms.SayAsync("lobby", "eve", "regret");
+        await net.NotedAsync("Feed handler late failed");
+
+        await rooms.DeleteAsync("lobby", "eve", message.Seq);
+
+        await TestCluster.UntilAsync("all three are handled", () => _handled.Count, count => count == 3);
+        Assert.Equal(("", true), _handled.Where(e => e.Entry.Seq == message.Seq).Select(e => (e.Entry.Text, e.Entry.IsOff)).Single());
     }
 
     private static double LagOf(string name)
@@ -117,6 +135,7 @@ public sealed class FeedTests(ITestOutputHelper output)
 
         public Task HandleAsync(MissedMessage missed, CancellationToken cancel)
         {
+            if (missed.User == "u17" && Interlocked.Increment(ref test._pushes) == 1) throw new InvalidOperationException("The push service is down.");
             test._missed.Enqueue(missed);
             return Task.CompletedTask;
         }

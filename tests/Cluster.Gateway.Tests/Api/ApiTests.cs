@@ -147,6 +147,19 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
         Assert.Equal(("rewind", """{"after":1}"""), (first.EventType, first.Data));
     }
 
+    [Fact]
+    public async Task A_user_has_at_most_128_requests_under_way()
+    {
+        using var http = app.Http(app.Token("Oda"));
+        await app.Get<IChatRooms>().JoinAsync("queue", "Oda");
+
+        var calls = Enumerable.Range(0, 129).Select(_ => SendAsync(http, "POST rooms/queue/messages", """{"text":"hold"}""")).ToList();
+
+        Assert.Equal("429 Busy", await await Task.WhenAny(calls));
+        app.Held.SetResult();
+        Assert.Equal(128, (await Task.WhenAll(calls)).Count(answer => answer.StartsWith("200", StringComparison.Ordinal)));
+    }
+
     private static async Task<List<T>> TakeAsync<T>(int count, IAsyncEnumerable<T> all)
     {
         var taken = new List<T>();

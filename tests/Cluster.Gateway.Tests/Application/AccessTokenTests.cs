@@ -1,7 +1,10 @@
 using System.Buffers.Text;
+using System.Collections.Concurrent;
 using System.Security.Claims;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Gateway.Tests;
 
@@ -29,11 +32,11 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_client_behind_a_proxy_is_not_told_addresses_that_nobody_has_configured()
+    public async Task A_client_that_came_by_another_name_is_not_told_addresses_that_nobody_has_configured()
     {
         using var socket = new System.Net.WebSockets.ClientWebSocket();
         socket.Options.SetRequestHeader("Authorization", $"Bearer {app.Token("Pia")}");
-        socket.Options.SetRequestHeader("Host", "chat.example.com");
+        socket.Options.SetRequestHeader("Host", $"chat.example.com:{app.Url().Port}");
         await socket.ConnectAsync(new Uri($"ws://{app.Url().Authority}/ws"), default);
         await socket.SendAsync("""{"op":"hello","v":1}"""u8.ToArray(), System.Net.WebSockets.WebSocketMessageType.Text, true, default);
 
@@ -41,6 +44,7 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
         var received = await socket.ReceiveAsync(buffer, default);
 
         Assert.Equal("[]", JsonNode.Parse(buffer.AsSpan(0, received.Count))!["hosts"]!.ToJsonString());
+        Assert.Single(app.Log, line => line.Contains("Set Cluster:Node:Clients", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -82,16 +86,45 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
         Assert.Equal("ok", (string?)(await renewed.AskAsync(2, "\"cmd\":\"ping\""))["op"]);
     }
 
+    [Fact]
+    public async Task The_client_library_outlives_its_tokens_on_one_connection()
+    {
+        var (issued, changes) = (0, new ConcurrentQueue<Client.ConnectionChange>());
+        await using var client = new Client.ClusterClient(new()
+        {
+            Hosts = [app.Url()],
+            AccessToken = _ => new(app.Token("Xan", TimeSpan.FromSeconds(Interlocked.Increment(ref issued) == 1 ? 6 : 2_000))),
+        });
+        client.ConnectionChanged += changes.Enqueue;
+        await client.ConnectAsync();
+
+        await using var witness = await app.BrowserAsync(app.Token("Xan", TimeSpan.FromSeconds(7)));
+        await witness.RestAsync();
+        await client.JoinAsync("renewed");
+        await client.SayWithDataAsync("renewed", "still here", "note", JsonElement.Parse("[1]"));
+
+        Assert.IsType<Client.ConnectionChange.Connected>(Assert.Single(changes));
+        Assert.Equal("[1]", $"{(await app.Get<IChatRooms>().HistoryAsync("renewed"))[^1].Data}");
+    }
+
+    [Fact]
+    public async Task The_client_library_ends_with_a_reason_if_its_first_token_has_expired()
+    {
+        await using var client = new Client.ClusterClient(new() { Hosts = [app.Url()], AccessToken = _ => new(TokenOf("expired", "Yan")!) });
+
+        Assert.Equal("NoUser", (await Assert.ThrowsAsync<Client.ClusterClientException>(() => client.ConnectAsync())).Code);
+    }
+
     [Theory]
     [InlineData(null, "ann", null)]
-    [InlineData("sub", "17", "ann")]
-    [InlineData("oid", "a-1", "ann")]
+    [InlineData("sub", "17", "Ann Lee")]
+    [InlineData("oid", "a-1", "Ann Lee")]
     [InlineData("missing", null, null)]
     public void The_application_chooses_the_claims(string? claim, string? user, string? displayName)
     {
         var mapped = new Claim("http://schemas.microsoft.com/identity/claims/objectidentifier", "a-1");
         mapped.Properties["http://schemas.xmlsoap.org/ws/2005/05/identity/claimproperties/ShortTypeName"] = "oid";
-        var identity = new ClaimsIdentity([new(ClaimTypes.Name, "ann"), new(ClaimTypes.NameIdentifier, "17"), mapped], "test");
+        var identity = new ClaimsIdentity([new(ClaimTypes.Name, "ann"), new(ClaimTypes.NameIdentifier, "17"), new("name", "Ann Lee"), mapped], "test");
 
         var credentials = Credentials.Of(new Microsoft.AspNetCore.Http.DefaultHttpContext { User = new(identity) }, new() { UserIdClaim = claim });
 

@@ -40,6 +40,9 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
 
     internal ConcurrentQueue<string> Log { get; } = [];
 
+    /// <summary>The filter keeps messages with the text "hold" until it is set.</summary>
+    internal TaskCompletionSource Held { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     internal Task StartedAsync() => _started.Value;
 
     internal Uri Url(int node = 0) => new(_nodes[node].Urls.Single());
@@ -106,12 +109,12 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
         builder.Services.AddAuthentication().AddBearerToken();
         builder.Services.AddAuthorization();
         builder.Services.AddDataProtection().PersistKeysToCluster();
-        builder.Services.AddClusterGateway().AddScoped<IUserDirectory, People>().AddSingleton<IMessageFilter, NoSpam>();
+        builder.Services.AddClusterGateway().AddScoped<IUserDirectory, People>().AddSingleton<IMessageFilter>(new NoSpam(Held.Task));
         builder.Services.AddAkka("collab", akka => akka
             .WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
             {
                 (options.Secret, options.Data, options.Store.Sqlite) = ("only for tests", home, _folder.At("cluster.db"));
-                options.Node.Name = name;
+                (options.Node.Name, options.Limits.FilterTimeout) = (name, TimeSpan.FromSeconds(30));
             })
             .WithPresence().WithChatRooms().WithConferences());
         var app = builder.Build();
@@ -138,13 +141,19 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
             new([.. Enumerable.Range(1, 100).Select(number => new UserProfile($"{text}{number}", $"{text} {number}"))]);
     }
 
-    private sealed class NoSpam : IMessageFilter
+    private sealed class NoSpam(Task held) : IMessageFilter
     {
-        public ValueTask<FilterResult> FilterAsync(OutgoingMessage message, CancellationToken cancel) => new(message.Text switch
+        public async ValueTask<FilterResult> FilterAsync(OutgoingMessage message, CancellationToken cancel)
+        {
+            if (message.Text == "hold") await held.WaitAsync(cancel);
+            return Decide(message);
+        }
+
+        private static FilterResult Decide(OutgoingMessage message) => message.Text switch
         {
             "spam" => FilterResult.Reject($"No spam, {message.Principal?.FindFirstValue(ClaimTypes.NameIdentifier)}."),
             "stamp" => FilterResult.Rewrite($"stamp {Guid.NewGuid()}"),
             _ => FilterResult.Pass,
-        });
+        };
     }
 }

@@ -51,6 +51,17 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_directory_that_is_down_does_not_keep_a_client_from_its_other_rooms()
+    {
+        await app.Get<IChatRooms>().JoinAsync("open", "Gil");
+        await app.Get<IChatRooms>().SayAsync("open", "Gil", "hello");
+
+        await using var gil = await app.BrowserAsync(app.Token("Gil"), hello: """{"op":"hello","v":1,"rooms":[{"direct":"outage","after":1},{"room":"open","after":1}]}""");
+
+        Assert.Equal("open", (string?)(await gil.NextAsync("items"))["room"]);
+    }
+
+    [Fact]
     public async Task A_conversation_with_a_deleted_user_can_be_read_but_not_continued()
     {
         await app.Get<IChatRooms>().JoinAsync(RoomName.Direct("Ida", "Deleted"), "Deleted");
@@ -66,7 +77,7 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
         await using var jon = await app.BrowserAsync(app.Token("Jon", null, new Claim("name", " <b>Jon</b>\nDoe ")));
         await using var kay = await app.BrowserAsync(app.Token("Kay"), node: 1);
 
-        var described = await kay.AskAsync(1, """ "cmd":"users","users":["Jon","Boss","Kay"] """);
+        var described = await kay.AskAsync(1, """ "cmd":"users","users":["jon","Boss","Kay","nobody"] """);
         var found = await kay.AskAsync(2, """ "cmd":"users","text":" Jo ","limit":2 """);
 
         Assert.Equal(["The Boss", "<b>Jon</b> Doe"], described["profiles"]!.AsArray().Select(profile => (string?)profile!["displayName"]));

@@ -31,6 +31,23 @@ public sealed class RoomRelayTests : IDisposable
     }
 
     [Fact]
+    public async Task A_reader_whose_events_have_all_expired_waits_for_the_next()
+    {
+        await SayAsync();
+        await SayAsync();
+        Room.Keep(newest: 0);
+        using var reader = new RoomReader();
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        var items = reader.ReadAsync(_relays.Follow("r", reader), after: 0, limit.Token).GetAsyncEnumerator();
+
+        var next = Task.Run(async () => await items.MoveNextAsync());
+        await Eventually.IsAsync("the reader has passed them", () => reader.Cursor == 2, () => $"{reader.Cursor}", TimeSpan.FromSeconds(10));
+        await SayAsync();
+
+        Assert.Equal((true, 3), (await next, items.Current.Seq));
+    }
+
+    [Fact]
     public async Task What_was_told_to_nobody_before_the_owner_died_is_found_at_once()
     {
         var follower = new Follower(_relays);

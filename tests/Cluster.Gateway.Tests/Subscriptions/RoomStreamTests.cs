@@ -166,6 +166,19 @@ public class RoomStreamTests
         members.Add(members[^1] + (happened is JoinedEvent ? 1 : happened is LeftEvent ? -1 : 0));
     }
 
+    [Fact]
+    public void A_deletion_removes_the_content_of_an_edit_whose_message_is_older_than_the_window()
+    {
+        var stream = new RoomStream();
+        stream.Following(head: 2_000, members: 3);
+        stream.News([new(2_001, new EditedEvent("ada", 10, "secret") { Data = "1" }, 1), new(2_002, new DeletedEvent("ada", 10), 2)]);
+
+        var items = new List<RoomItem>();
+        stream.TryRead(2_000, items, 10);
+
+        Assert.Equal(new EditedEvent("ada", 10, null), items[0].Event);
+    }
+
     private static RoomItem Copy(RoomItem item) => new(item.Seq, item.Event, item.AtUnixMs);
 
     private static List<RoomItem> Items(long from, long to)

@@ -31,7 +31,7 @@ public sealed record OutgoingMessage(string Room, string User, string Text)
     /// <summary>The sequence number of the message that is edited; 0 for a new message.</summary>
     public long EditOf { get; init; }
 
-    /// <summary>The type of a new message. It is empty in an edit, which cannot change it.</summary>
+    /// <summary>The message's type, which an edit cannot change.</summary>
     public string Type { get; init; } = "";
 
     /// <summary>The data; null if there is none, or if an edit keeps it.</summary>

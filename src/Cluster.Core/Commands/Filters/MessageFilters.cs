@@ -25,7 +25,9 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         Task<Result<RoomReply>> reply;
         using (var turn = _order.Enter((context.Caller.User, request.Room!)))
         {
-            var (command, rejection) = await FilterAsync(request.Room!, request.Command, context.Caller).ConfigureAwait(false);
+            // An edit reads its message, which may be one that is still on its way.
+            if (request.Command is EditCommand) await turn.Ready.ConfigureAwait(false);
+            var (command, rejection) = await FilterAsync(request.Room!, request.Command, context).ConfigureAwait(false);
             await turn.Ready.ConfigureAwait(false);
             reply = rejection is null ? (request with { Command = command }).HandleAsync(context) : RejectAsync(request, context, rejection);
         }
@@ -47,6 +49,13 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         _ => null,
     };
 
+    /// <summary>An edit keeps the type of its message, by which a filter may judge the new data.</summary>
+    private static async Task<Result<string>> TypeOfAsync(string room, long seq, RequestContext context)
+    {
+        var (page, denied) = await new HistoryRequest(room, Math.Max(0, seq - 1), IsBackwards: false, Limit: 1).HandleAsync(context).ConfigureAwait(false);
+        return denied ?? (page.Items is [{ Event: SaidEvent said } item] && item.Seq == seq ? Result.Of(said.Type) : Rejections.Of(RoomRefusal.NoSuchMessage, room));
+    }
+
     private static RoomCommand Rewritten(RoomCommand command, OutgoingMessage message) => command is SayCommand say
         ? say with { Text = message.Text, Data = CustomData.TextOf(message.Data), MarkAsSent = command.Fingerprint }
         : (EditCommand)command with { Text = message.Text, Data = CustomData.TextOf(message.Data), MarkAsSent = command.Fingerprint };
@@ -62,10 +71,12 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         return Result.Of(message);
     }
 
-    private async Task<Result<RoomCommand>> FilterAsync(string room, RoomCommand command, Caller caller)
+    private async Task<Result<RoomCommand>> FilterAsync(string room, RoomCommand command, RequestContext context)
     {
         if (MessageOf(room, command) is not { } message) return Result.Of(command);
-        var sent = message with { Principal = caller.Principal };
+        var (type, unreadable) = command is EditCommand edit ? await TypeOfAsync(room, edit.Of, context).ConfigureAwait(false) : Result.Of(message.Type);
+        if (unreadable is not null) return unreadable;
+        var sent = message with { Principal = context.Caller.Principal, Type = type };
         try
         {
             var (passed, rejection) = await _calls.RunAsync((scope, cancel) => RunAsync(scope, sent, cancel)).ConfigureAwait(false);

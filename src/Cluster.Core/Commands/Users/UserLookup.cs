@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorCluster.Rooms;
 using ActorCluster.Users;
 using Microsoft.Extensions.DependencyInjection;
@@ -8,6 +9,8 @@ namespace ActorCluster.Commands;
 /// <summary>Asks the application's <see cref="IUserDirectory"/>. Each call throws a retryable <see cref="HostException"/> if that fails.</summary>
 internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, ILogger<IUserDirectory> log)
 {
+    private const int CallsAtOnce = 16;
+
     private readonly ApplicationCalls _calls = new(services, timeout);
 
     /// <summary>Whether the application has registered one.</summary>
@@ -16,25 +19,27 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
     public static Rejection Unknown(string name) => new("UnknownUser", $"There is no user '{name}'.");
 
     /// <summary>The ids of those names that somebody has.</summary>
-    public Task<Dictionary<string, string>> ResolveAsync(Caller caller, IReadOnlyList<string> names) => AskAsync(async (directory, cancel) =>
+    public async Task<IReadOnlyDictionary<string, string>> ResolveAsync(Caller caller, IReadOnlyList<string> names)
     {
-        var described = names.Count > 1 ? await directory.DescribeAsync(caller.Principal!, names, cancel).ConfigureAwait(false) : [];
-        var exact = described.Select(profile => profile.Id).ToHashSet(StringComparer.Ordinal);
-        var ids = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var name in names)
+        var described = names.Count > 1 ? await DescribeAsync(caller, names).ConfigureAwait(false) : [];
+        var ids = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var exact in described.Select(profile => profile.Id).Intersect(names)) ids[exact] = exact;
+        var limits = new ParallelOptions { MaxDegreeOfParallelism = CallsAtOnce };
+        await Parallel.ForEachAsync(names.Except(ids.Keys), limits, async (name, _) =>
         {
-            cancel.ThrowIfCancellationRequested();
-            var id = exact.Contains(name) ? name : await directory.ResolveAsync(caller.Principal!, name.Trim(), cancel).ConfigureAwait(false);
-            if (id is not null) ids[name] = ChatNames.User(id);
-        }
+            if (await AskAsync((directory, cancel) => IdOfAsync(directory, caller, name, cancel)).ConfigureAwait(false) is { } id) ids[name] = id;
+        }).ConfigureAwait(false);
         return ids;
-    });
+    }
 
     public Task<IReadOnlyList<UserProfile>> DescribeAsync(Caller caller, IReadOnlyList<string> ids) =>
         AskAsync((directory, cancel) => directory.DescribeAsync(caller.Principal!, ids, cancel).AsTask());
 
     public Task<IReadOnlyList<UserProfile>> SearchAsync(Caller caller, string text, int limit) =>
         AskAsync((directory, cancel) => directory.SearchAsync(caller.Principal!, text, limit, cancel).AsTask());
+
+    private static async Task<string?> IdOfAsync(IUserDirectory directory, Caller caller, string name, CancellationToken cancel) =>
+        await directory.ResolveAsync(caller.Principal!, name.Trim(), cancel).ConfigureAwait(false) is { } id ? ChatNames.User(id) : null;
 
     private async Task<T> AskAsync<T>(Func<IUserDirectory, CancellationToken, Task<T>> ask)
     {

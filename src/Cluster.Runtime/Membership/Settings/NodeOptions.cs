@@ -20,9 +20,6 @@ public sealed class NodeOptions
     /// </summary>
     public string Clients { get; set; } = "";
 
-    /// <summary><see cref="Clients"/> was not configured, so it may be an address behind a proxy.</summary>
-    internal bool IsClientsDerived { get; set; }
-
     /// <summary>The node's mode, until an operator changes it.</summary>
     public NodeMode Mode { get; set; }
 
