@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;

@@ -29,7 +29,8 @@ internal sealed class ApiInput(HttpRequest request)
 
     /// <summary>The value of <c>next</c> in the page before; empty for the first page.</summary>
     public string Cursor => Text("cursor") is not { Length: > 0 } cursor ? ""
-        : Base64Url.IsValid(cursor) && Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)) is var text && !text.Contains('\0', StringComparison.Ordinal) ? text
+        : Base64Url.IsValid(cursor) && Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)) is var text
+            && !text.Contains('\0', StringComparison.Ordinal) ? text
         : throw ApiProblem.Invalid("cursor is not the value of next in an earlier page.");
 
     public static long NumberOf(string name, string text) => long.TryParse(text.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
@@ -93,7 +94,8 @@ internal sealed class ApiInput(HttpRequest request)
         bytes.Position = 0;
         try
         {
-            var charset = request.GetTypedHeaders().ContentType?.Charset.Value?.Trim('"') is { } named && !named.StartsWith("utf8", StringComparison.OrdinalIgnoreCase)
+            var named = request.GetTypedHeaders().ContentType?.Charset.Value?.Trim('"');
+            var charset = named is not null && !named.StartsWith("utf8", StringComparison.OrdinalIgnoreCase)
                 ? Encoding.GetEncoding(named, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback)
                 : s_strictUtf8;
             using var reader = new StreamReader(bytes, charset, detectEncodingFromByteOrderMarks: true);

@@ -60,7 +60,8 @@ internal static class ApiQueries
 
     public static async Task MembersAsync(ApiCall call)
     {
-        var members = await call.AskAsync(new MembersRequest(await call.RoomAsync().ConfigureAwait(false), call.Input.Cursor, LimitOf(call))).ConfigureAwait(false);
+        var room = await call.RoomAsync().ConfigureAwait(false);
+        var members = await call.AskAsync(new MembersRequest(room, call.Input.Cursor, LimitOf(call))).ConfigureAwait(false);
         await call.ReplyAsync(w =>
         {
             RoomFrames.WriteMembers(w, members);
@@ -77,7 +78,8 @@ internal static class ApiQueries
             { Length: > 0 } before => (ApiInput.NumberOf("cursor", before), true),
             _ => call.Input.Number("after") is { } after ? (after, false) : (long.MaxValue, true),
         };
-        var page = await call.AskAsync(new HistoryRequest(await call.RoomAsync().ConfigureAwait(false), from, isBackwards, LimitOf(call))).ConfigureAwait(false);
+        var room = await call.RoomAsync().ConfigureAwait(false);
+        var page = await call.AskAsync(new HistoryRequest(room, from, isBackwards, LimitOf(call))).ConfigureAwait(false);
         await call.ReplyAsync(w =>
         {
             w.WriteStartArray("items");

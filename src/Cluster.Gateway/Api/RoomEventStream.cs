@@ -20,7 +20,8 @@ internal sealed class RoomEventStream(ApiCall call, string room, CancellationTok
             await gateway.Streams.RunAsync(call.Credentials, stop => new RoomEventStream(call, room, stop).RunAsync(), call.Context.RequestAborted)
                 .ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is OperationCanceledException or IOException or HostException or InvalidDataException && call.Context.Response.HasStarted)
+        catch (Exception cause)
+            when (cause is OperationCanceledException or IOException or HostException or InvalidDataException && call.Context.Response.HasStarted)
         {
             // The client continues after its last event, here or on another node.
         }
@@ -45,7 +46,8 @@ internal sealed class RoomEventStream(ApiCall call, string room, CancellationTok
         _response.Headers["X-Accel-Buffering"] = "no";
         call.Context.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
         await SendAsync("retry: 1000\n\n").ConfigureAwait(false);
-        await SendAsync(shared < claimed ? "rewind" : "ready", after, after == claimed ? at : standing.TimeOf(after), $"{{\"after\":{after}}}").ConfigureAwait(false);
+        var time = after == claimed ? at : standing.TimeOf(after);
+        await SendAsync(shared < claimed ? "rewind" : "ready", after, time, $"{{\"after\":{after}}}").ConfigureAwait(false);
 
         using var reader = new RoomReader();
         var relay = call.Gateway.Relays.Follow(room, reader);

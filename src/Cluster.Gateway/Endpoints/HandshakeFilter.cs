@@ -39,7 +39,8 @@ internal sealed class HandshakeFilter : IStartupFilter
     private static async Task ServeAsync(HttpContext context, RequestDelegate inner, RequestDelegate explain)
     {
         await inner(context).ConfigureAwait(false);
-        if (context.Response is { HasStarted: false, StatusCode: 302 or 401 or 403 } && context.GetEndpoint()?.Metadata.GetMetadata<GatewayEndpoint>() is not null)
+        if (context.Response is { HasStarted: false, StatusCode: 302 or 401 or 403 }
+            && context.GetEndpoint()?.Metadata.GetMetadata<GatewayEndpoint>() is not null)
             await explain(context).ConfigureAwait(false);
     }
 

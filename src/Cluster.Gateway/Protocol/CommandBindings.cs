@@ -46,7 +46,8 @@ internal static class CommandBindings
         ["file"] = new(To.ChatRoom, f => RoomFile.IsId(f.Fields.File) ? null : "the id of one, as the message that carries it has it"),
         ["rooms"] = new QueryBinding<IReadOnlyList<OwnRoom>>(
             To.Nobody, (_, _) => new OwnRoomsRequest(), (json, rooms, asked) => RoomFrames.WriteOwn(json, rooms, asked.Caller.User)),
-        ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(To.Nobody, (_, f) => new PresenceQuery(f.Users) { Unknown = f.Unknown.Length }, WriteOnline),
+        ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(
+            To.Nobody, (_, f) => new PresenceQuery(f.Users) { Unknown = f.Unknown.Length }, WriteOnline),
         ["users"] = new QueryBinding<IReadOnlyList<UserProfile>>(
             To.Nobody, (_, f) => new UsersRequest(f.Users, f.Text, f.Limit) { Unknown = f.Unknown.Length },
             (json, profiles, _) => UserFrames.WriteProfiles(json, profiles)),

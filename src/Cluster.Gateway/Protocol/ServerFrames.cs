@@ -33,7 +33,8 @@ internal static class ServerFrames
     }
 
     public static byte[] Welcome(
-        string client, string token, bool resumed, string node, string user, int spreadMs, IEnumerable<ChatNode> hosts, TimeSpan? expiresIn = null) => Write(w =>
+        string client, string token, bool resumed, string node, string user, int spreadMs, IEnumerable<ChatNode> hosts,
+        TimeSpan? expiresIn = null) => Write(w =>
     {
         w.WriteString("op", "welcome");
         w.WriteNumber("v", 1);

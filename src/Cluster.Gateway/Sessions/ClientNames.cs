@@ -79,7 +79,9 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     {
         var name = WhomOf(command);
         if ((await directory!.ResolveAsync(caller, [name]).ConfigureAwait(false)).TryGetValue(name, out var id))
-            return Result.Of(command with { Fields = command.Fields with { Whom = id }, Conference = command.Conference is { } act ? act with { Whom = id } : null });
+            return Result.Of(command.Conference is { } act
+                ? command with { Conference = act with { Whom = id } }
+                : command with { Fields = command.Fields with { Whom = id } });
         // The room rejects the other acts unless it knows that exact name, as it does that of a member who was deleted since.
         return command is { Conference: null, Fields.Act: RoomAct.Invite or RoomAct.Ban } ? UserLookup.Unknown(name) : Result.Of(command);
     }

@@ -35,9 +35,10 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
         {
             Volatile.Write(ref _last, number);
             if (box.Value.Open(data) is not { } key) continue; // Of a secret that is gone: its cookies are, too.
-            if (!key.IsCurrent)
-                await db.RunAsync($"UPDATE {name} SET data = @data WHERE number = @number", ("number", number), ("data", box.Value.Close(key.Text))).ConfigureAwait(false);
             keys.Add(XElement.Parse(key.Text));
+            if (key.IsCurrent) continue;
+            await db.RunAsync($"UPDATE {name} SET data = @data WHERE number = @number", ("number", number), ("data", box.Value.Close(key.Text)))
+                .ConfigureAwait(false);
         }
         return keys;
     });

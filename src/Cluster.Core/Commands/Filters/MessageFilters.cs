@@ -52,8 +52,12 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
     /// <summary>An edit keeps the type of its message, by which a filter may judge the new data.</summary>
     private static async Task<Result<string>> TypeOfAsync(string room, long seq, RequestContext context)
     {
-        var (page, denied) = await new HistoryRequest(room, Math.Max(0, seq - 1), IsBackwards: false, Limit: 1).HandleAsync(context).ConfigureAwait(false);
-        return denied ?? (page.Items is [{ Event: SaidEvent said } item] && item.Seq == seq ? Result.Of(said.Type) : Rejections.Of(RoomRefusal.NoSuchMessage, room));
+        var request = new HistoryRequest(room, Math.Max(0, seq - 1), IsBackwards: false, Limit: 1);
+        var (page, denied) = await request.HandleAsync(context).ConfigureAwait(false);
+        if (denied is not null) return denied;
+        return page.Items is [{ Event: SaidEvent said } item] && item.Seq == seq
+            ? Result.Of(said.Type)
+            : Rejections.Of(RoomRefusal.NoSuchMessage, room);
     }
 
     private static RoomCommand Rewritten(RoomCommand command, OutgoingMessage message) => command is SayCommand say

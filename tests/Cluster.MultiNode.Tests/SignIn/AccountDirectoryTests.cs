@@ -1,0 +1,37 @@
+using System.Text.Json.Nodes;
+using ActorCluster.MultiNode.Tests.Nodes;
+
+namespace ActorCluster.MultiNode.Tests.SignIn;
+
+[Collection(nameof(NodeProcesses))]
+public sealed class AccountDirectoryTests : IAsyncDisposable
+{
+    private readonly SampleCluster _cluster = new(1);
+
+    public async ValueTask DisposeAsync() => await _cluster.DisposeAsync();
+
+    [Fact]
+    public async Task Names_are_resolved_as_the_sign_in_resolves_them_and_user_in_the_query_names_anybody()
+    {
+        await _cluster.StartAsync();
+        using Browser lena = new(), rene = new(), local = new();
+        await CallAsync(lena, "POST /account/register", """{"name":"Lena","password":"correct horse"}""");
+        await CallAsync(rene, "POST /account/register", """{"name":"Ren\u00e9","password":"correct horse"}""");
+
+        await CallAsync(lena, "PUT /api/chat/direct/rene%CC%81/members/me");
+        await CallAsync(lena, "POST /api/chat/direct/RENE/messages", """{"text":"call me"}""");
+
+        var conversation = Assert.Single((await CallAsync(rene, "GET /api/chat/rooms"))["rooms"]!.AsArray())!;
+        Assert.Equal(("Lena", 1), ((string?)conversation["direct"], (int)conversation["unread"]!));
+        Assert.Equal("UnknownUser", (string?)(await CallAsync(lena, "PUT /api/chat/direct/omar/members/me"))["code"]);
+        Assert.Equal("Ren\u00e9", (string?)(await CallAsync(lena, "GET /api/chat/users?text=REN"))["profiles"]![0]!["user"]);
+        Assert.Equal(1, (int?)(await CallAsync(local, "PUT /api/chat/direct/omar/members/me?user=ann"))["seq"]);
+        Assert.Equal(2, (await CallAsync(local, "GET /api/chat/all-rooms?user=operator"))["rooms"]!.AsArray().Count);
+    }
+
+    private async Task<JsonNode> CallAsync(Browser browser, string route, string? body = null)
+    {
+        using var answer = await browser.SendAsync(new HttpMethod(route.Split(' ')[0]), new Uri(_cluster[0].Clients, route.Split(' ')[1]), body);
+        return JsonNode.Parse(await answer.Content.ReadAsStringAsync())!;
+    }
+}
