@@ -306,9 +306,15 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     private long GiveUpAtMs() => NowMs + (long)_settings.AskTimeout.TotalMilliseconds;
 
+    private static HostException NotHosted(PendingCall call)
+    {
+        var method = call.Message is not IRoomMessage message ? "WithPresence" : ConferenceKey.Is(message.Room) ? "WithConferences" : "WithChatRooms";
+        return new HostException(HostFailure.NotHosted, $"This server does not host that. Call {method}() inside AddAkka.");
+    }
+
     private Task<T> Call<T>(PendingCall<T> call)
     {
-        if (_life is { } life && life.For(call) is null) return Task.FromException<T>(new HostException(HostFailure.NotHosted, $"This program does not host {call.Message.GetType().Name}."));
+        if (_life is { } life && life.For(call) is null) return Task.FromException<T>(NotHosted(call));
         if (!_calls.TryAdd(call)) return Task.FromException<T>(_calls.IsClosed ? new HostException(HostFailure.Unavailable, "This node is stopping; ask another one.") : new HostException(HostFailure.Busy, $"Too many calls to {call.Target} wait for an answer. Repeat it later."));
         if (call.Message is IRoomMessage first)
         {

@@ -111,6 +111,8 @@ export class ActorClusterRoom extends Base {
         this.#dispatch('items', { room, items: structuredClone(items) });
       },
       connection: change => {
+        // The element shows users a short text. The cause is for the developer.
+        if (change.state === 'ended') console.warn(`<actor-cluster-room>: ${change.code}: ${change.reason}`);
         const isUnreachable = change.state === 'ended' && change.code === 'Unreachable';
         if (isUnreachable) this.#restartTimer = setTimeout(() => this.#restart(), RESTART_MS * (0.5 + Math.random()));
         this.#dispatch('connection', change);
