@@ -9,7 +9,8 @@ import createClient from 'openapi-fetch';
 const [, , one, two] = process.argv;
 const document = await (await fetch(`${one}/api/chat/openapi.json`)).text();
 // A field that the document does not name is a fault of the document.
-const strict = JSON.parse(document, (_, value) => (value?.type === 'object' && value.properties ? { ...value, additionalProperties: false } : value));
+const strict = JSON.parse(document, (_, value) =>
+  (value?.type === 'object' && value.properties ? { ...value, additionalProperties: false } : value));
 const ajv = new Ajv2020({ strict: false, validateFormats: false }).addSchema(strict, 'api');
 const unused = new Set(Object.entries(strict.paths).flatMap(([path, methods]) => Object.keys(methods).map(method => `${method} ${path}`)));
 
@@ -47,7 +48,8 @@ assert.equal((await bob.PUT('/{kind}/{name}/members/me', { params })).error?.cod
 await ok(ann.POST('/{kind}/{name}/actions', { params, body: { act: 'invite', whom: 'bob' } }));
 await ok(bob.PUT('/{kind}/{name}/members/me', { params }));
 await ok(ann.PUT('/{kind}/{name}/data', { params, body: { type: 'team', data: [1, 2] } }));
-assert.deepEqual(await ok(bob.GET('/{kind}/{name}', { params })), { title: 'Sales', topic: '', type: 'team', data: [1, 2], members: 2, head: 4 });
+const described = await ok(bob.GET('/{kind}/{name}', { params }));
+assert.deepEqual(described, { title: 'Sales', topic: '', type: 'team', data: [1, 2], members: 2, head: 4 });
 
 const once = { params: { path, header: { 'Idempotency-Key': 'offer-1' } }, body: { text: 'Offer 1', type: 'offer', data: { total: 9.5 } } };
 const { seq } = await ok(ann.POST('/{kind}/{name}/messages', once));
@@ -88,7 +90,8 @@ await ok(ann.DELETE('/{kind}/{name}/pins/{seq}', { params: message }));
 await ok(ann.DELETE('/{kind}/{name}/messages/{seq}', { params: message }));
 await ok(ann.PUT('/{kind}/{name}/read', { params, body: { seq: 12 } }));
 await ok(bob.DELETE('/{kind}/{name}/members/me', { params }));
-assert.deepEqual([...(await new Response(events).text()).matchAll(/"kind":"(\w+)"/g)].map(match => match[1]), ['reacted', 'pinned', 'deleted', 'left']);
+const kinds = [...(await new Response(events).text()).matchAll(/"kind":"(\w+)"/g)].map(match => match[1]);
+assert.deepEqual(kinds, ['reacted', 'pinned', 'deleted', 'left']);
 
 const standup = { path: /** @type {const} */ ({ kind: 'conferences', name: 'standup' }) };
 await ok(ann.POST('/{kind}/{name}', { params: standup, body: { expected: 5, media: ['audio'] } }));

@@ -7,8 +7,8 @@ async function getToken() {
   return answer.text();
 }
 
-chat.accessToken = getToken;
-chat.renderMessage = item => {
+/** @type {import('actorcluster-client/room').MessageRenderer} */
+function renderOrder(item) {
   // A client can send any type and data, but only the server can post a system message.
   if (item.type !== 'order' || !item.system) return null;
   const order = /** @type {{article: string, total: number}} */ (item.data);
@@ -16,7 +16,10 @@ chat.renderMessage = item => {
   card.part.add('order');
   card.textContent = `${order.article}: ${order.total.toFixed(2)} €`;
   return card;
-};
+}
+
+chat.accessToken = getToken;
+chat.renderMessage = renderOrder;
 chat.setAttribute('direct', user === 'support' ? query.get('customer') ?? 'c-17' : 'support');
 
 document.querySelector('#buy')?.addEventListener('click', async () => {
