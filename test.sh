@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Builds everything, checks the formatting, runs every test, and ends with "N passed, N failed". Needs the .NET 10 SDK; installs the rest.
+# Builds everything, checks the formatting, runs the tests, and ends with "N passed, N failed". Needs the .NET 10 SDK; installs the rest.
 # ./test.sh --quick: only the tests that need no browser, balancer, other outside program, mount or namespace. Installs nothing.
 # ./test.sh --days-ahead 730 [other arguments]: the same with the wall clock of every process set forward.
 # ./test.sh --without-media: leaves out the tests with a real media server and browsers, and does not install these.
-# ./test.sh --benches: instead of the tests, runs every benchmark once and small, so that none is found broken on the day it is wanted.
+# ./test.sh --long: only what ./test.sh leaves out for time: some failure scenarios, and every benchmark once and small.
 # ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--scenario NAME] [--existing-cluster akka|store] [--json]: faults on real processes and networks for so long, instead of the tests.
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
@@ -44,7 +44,7 @@ finish() {
 
 self_contained_tests() {
   say "Tests that need no outside program, in two processes at once: a third would overload two cores"
-  run_tests Cluster.MultiNode.Tests --filter 'Needs!=root&Needs!=program' &
+  run_tests Cluster.MultiNode.Tests --filter 'Needs!=root&Needs!=program&Duration!=long' &
   for name in Client Core Gateway; do run_tests "Cluster.$name.Tests"; done
   wait
   for name in Client Core Gateway MultiNode; do count_tests "Cluster.$name.Tests"; done
@@ -114,9 +114,11 @@ if [ "${1:-}" = --nemesis ]; then
   exec dotnet tests/Cluster.MultiNode.Tests/bin/Release/net10.0/Cluster.MultiNode.Tests.dll nemesis "$@"
 fi
 
-if [ "$*" = --benches ]; then
+if [ "$*" = --long ]; then
   command -v redis-server >/dev/null 2>&1 || install Redis redis-server "chat is measured beside SignalR over it"
   build
+  run_tests Cluster.MultiNode.Tests --filter Duration=long
+  count_tests Cluster.MultiNode.Tests
   rows=$($bench list) && [ -n "$rows" ] || fail "the bench does not list its rows."
   benches $rows
   finish
@@ -124,7 +126,7 @@ fi
 
 media=yes browser=""
 if [ "${1:-}" = --without-media ]; then media=no browser=--without-browser; shift; fi
-[ $# = 0 ] || fail "'$1' is not known; there are --quick, --without-media, --benches, --days-ahead and --nemesis."
+[ $# = 0 ] || fail "'$1' is not known; there are --quick, --without-media, --long, --days-ahead and --nemesis."
 
 install_programs() {
   for balancer in haproxy nginx; do
@@ -173,14 +175,14 @@ script promise/run.sh
 say "The README's server and the examples, from the packages"
 script tests/packages/run.sh $browser
 
-say "Three benchmarks, once and small; --benches runs all"
-benches persist-sqlite feed placement
+say "One benchmark, once and small; --long runs all"
+benches feed
 wait $format || fail "run: dotnet format ActorCluster.sln"
 
 self_contained_tests
 
 say "Tests with outside programs, mounts and network namespaces"
-run_tests Cluster.MultiNode.Tests --filter 'Needs=root|Needs=program'
+run_tests Cluster.MultiNode.Tests --filter '(Needs=root|Needs=program)&Duration!=long'
 count_tests Cluster.MultiNode.Tests
 
 if [ $media = yes ]; then

@@ -19,6 +19,7 @@ public sealed class DemoTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task Restarting_all_nodes_in_turn_is_not_noticed() => await RunAsync("--nodes", "2", "--rolling", "--events", "1500");
 
     [Fact]

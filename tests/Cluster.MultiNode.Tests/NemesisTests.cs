@@ -21,14 +21,17 @@ public sealed class NemesisTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task Clients_leave_a_node_that_has_lost_its_links_and_the_store() =>
         Assert.InRange((await RunAsync("--scenario", "stranded", "--nodes", "2")).GetProperty("maxMs").GetInt64(), 2_000, 20_000);
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task Two_that_lose_only_their_link_stay_and_are_reported() =>
         Assert.InRange((await RunAsync("--scenario", "one-link")).GetProperty("maxMs").GetInt64(), 2_000, 20_000);
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task In_an_existing_cluster_our_downing_provider_is_faster_than_Akkas_resolver_can_be() =>
         Assert.InRange((await RunAsync("--existing-cluster", "store", "--scenario", "killed")).GetProperty("maxMs").GetInt64(), 2_000, 15_000);
 
