@@ -119,6 +119,8 @@ public sealed class LinkTransportTests : IAsyncLifetime
     [InlineData(null, false)]
     public async Task Only_who_shows_the_secret_is_answered(string? secret, bool isAnswered)
     {
+        // Deriving a key is slow on purpose, and the node gives a caller only three seconds from when it connects.
+        var certificate = secret is null ? null : new ClusterSecret([secret]).Certificate;
         var ann = Start();
         _members.Add(ann.Life);
         using var caller = new TcpClient(ann.Address.Host, ann.Address.Port!.Value);
@@ -126,7 +128,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
         using var connection = new Connection(tls, 100);
         var refusal = await Record.ExceptionAsync(async () =>
         {
-            await tls.AuthenticateAsClientAsync("any", secret is null ? null : [new ClusterSecret([secret]).Certificate], false);
+            await tls.AuthenticateAsClientAsync("any", certificate is null ? null : [certificate], false);
             connection.Write([0, .. System.Text.Encoding.UTF8.GetBytes(LinkWays.KeyOf(ann.Address))]);
             await connection.FlushAsync();
             await connection.ReadOneAsync(default);

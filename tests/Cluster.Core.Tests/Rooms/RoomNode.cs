@@ -8,6 +8,7 @@ using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using ActorCluster.Storage;
+using ActorCluster.Tests.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
@@ -19,6 +20,8 @@ namespace ActorCluster.Tests.Rooms;
 /// <summary>A node with rooms and presence in this process; the first founds, others join it.</summary>
 internal sealed class RoomNode : INodeView, IAsyncDisposable
 {
+    private static readonly Lazy<Task> s_warmUp = new(WarmUpAsync);
+
     private readonly RoomJournal _journal;
     private readonly PresenceStore _presence;
 
@@ -68,8 +71,26 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
     /// <param name="placement">Where rooms live.</param>
     public static async Task<RoomNode> StartAsync(StoreAddress store, RoomNode? other = null, RoomSettings? settings = null, string? config = null, IShardAllocationStrategy? placement = null)
     {
-        settings ??= new RoomSettings();
+        await s_warmUp.Value;
+        return await JoinAsync(store, other, settings ?? new RoomSettings(), config, placement);
+    }
+
+    /// <summary>A real node warms up before it serves. On a busy machine, a process's first write takes longer than a call may.</summary>
+    private static async Task WarmUpAsync()
+    {
+        using var store = new TestStore();
+        var patient = new RoomSettings { AskTimeout = TimeSpan.FromMinutes(2) };
+        await using var node = await JoinAsync(store.Address, other: null, patient, config: null, placement: null);
+        await node.Client.JoinAsync("warm-up", "ann");
+        await node.Client.SayAsync("warm-up", "ann", "hello");
+        await new PresenceClient(node.Host).OnlineAsync(["ann"]);
+    }
+
+    private static async Task<RoomNode> JoinAsync(
+        StoreAddress store, RoomNode? other, RoomSettings settings, string? config, IShardAllocationStrategy? placement)
+    {
         var node = new RoomNode(store, settings, config);
+        if (store.IsPostgres && other is null) await RoomWarmUp.RunAsync(node.System, "\u0001warm-up", node._journal);
         var cluster = Cluster.Get(node.System);
         await cluster.JoinAsync(Cluster.Get((other ?? node).System).SelfAddress);
         node.Rooms = await ChatRoomRegion.StartAsync(node.System, new RegionPlan(ChatRoomRegion.TypeName), settings, node._journal, placement);
