@@ -33,9 +33,12 @@ count_tests() { # project
   read -r p f s < <(sed -n 's/^ *Passed: *\([0-9]*\).*/p \1/p; s/^ *Failed: *\([0-9]*\).*/f \1/p; s/^ *Skipped: *\([0-9]*\).*/s \1/p' "$log.$1" |
     awk '{n[$1]+=$2} END {print n["p"]+0, n["f"]+0, n["s"]+0}')
   passed=$((passed + p)) failed=$((failed + f + s))
+  grep -a -A6 '^  \(Failed\|Skipped\) ' "$log.$1" >>"$log.failures"
   if ! grep -aq '^Test Run Successful' "$log.$1" && [ "$f" = 0 ]; then echo "test: $1 did not end as it should." >&2; failed=$((failed + 1)); fi
 }
 finish() {
+  # Once more, because a long log may be cut at its beginning.
+  if [ -s "$log.failures" ]; then say "Failures"; cut -c1-300 "$log.failures" | head -n 100; fi
   say "Done"
   echo "$passed passed, $failed failed"
   [ "$failed" = 0 ] && [ "$passed" -gt 0 ]
@@ -45,14 +48,15 @@ finish() {
 self_contained_tests() {
   say "Tests that need no outside program, in two processes at once: a third would overload two cores"
   run_tests Cluster.MultiNode.Tests --filter 'Needs!=root&Needs!=program&Duration!=long' &
-  for name in Client Core Gateway; do run_tests "Cluster.$name.Tests"; done
+  for name in Client Core Gateway SignalR; do run_tests "Cluster.$name.Tests"; done
   wait
-  for name in Client Core Gateway MultiNode; do count_tests "Cluster.$name.Tests"; done
+  for name in Client Core Gateway SignalR MultiNode; do count_tests "Cluster.$name.Tests"; done
 }
 script() { # a script that ends with "N passed, N failed", and its arguments
-  "$@" | tee "$log" | grep -v '^ok '
+  "$@" 2>&1 | tee "$log" | grep -v '^ok '
   read -r p f < <(sed -n '$s/^\([0-9]*\) passed, \([0-9]*\) failed$/\1 \2/p' "$log")
   [ -n "${f:-}" ] || echo "test: $1 did not end as it should." >&2
+  [ "${f:-1}" = 0 ] || { echo "$1:" && grep -av '^ok ' "$log" | tail -n 15; } >>"$log.failures"
   passed=$((passed + ${p:-0})) failed=$((failed + ${f:-1}))
 }
 benches() { # rows

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorCluster.Bench.Chat;
 
 namespace ActorCluster.Bench;
 
@@ -16,7 +17,14 @@ namespace ActorCluster.Bench;
 /// <param name="Json">Nothing but lines of JSON on standard output.</param>
 internal sealed record BenchOptions(string Name, int Rooms, int Callers, double Seconds, int Runs, int Nodes, int Kill, bool Peer, bool Postgres, string? Input, bool Json)
 {
-    public const string Usage = "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] [--runs R=5] [--nodes 3] [--kill K] [--peer] [--postgres] [--input FILE] [--json]";
+    public const string Usage = "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] " +
+        "[--runs R=5] [--nodes 3] [--kill K] [--shape small|medium] [--connections N=100000] [--peer] [--postgres] [--input FILE] [--json]";
+
+    /// <summary>The rooms of a row that has WebSocket clients.</summary>
+    public Shape Shape { get; init; } = Shape.Medium;
+
+    /// <summary>The smaller size of <c>backplane-groups</c>.</summary>
+    public int Connections { get; init; } = 100_000;
 
     /// <summary>The runtime compiles hot code anew for about 15 s; short runs do without that.</summary>
     public double WarmUpSeconds => Math.Min(15, 2 * Seconds * Seconds);
@@ -34,6 +42,8 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
             {
                 "--json" => options with { Json = true },
                 "--postgres" => options with { Postgres = true },
+                "--shape" => options with { Shape = Shape.Named(Value()) },
+                "--connections" => options with { Connections = Number(argument, Value(), 10, 1_000_000) },
                 "--peer" => options with { Peer = true },
                 "--input" => options with { Input = Value() is var file && File.Exists(file) ? file : throw new ArgumentException($"There is no file '{file}'.") },
                 "--rooms" => options with { Rooms = Number(argument, Value(), 1, 1_000_000) },

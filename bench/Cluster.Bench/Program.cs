@@ -11,6 +11,9 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["feed"] = Feeds.RunAsync,
     ["chat"] = Chats.SqliteAsync,
     ["chat-postgres"] = Chats.PostgresAsync,
+    ["backplane"] = Backplanes.RateAsync,
+    ["backplane-slow"] = Backplanes.SlowClientAsync,
+    ["backplane-groups"] = Memberships.RunAsync,
     ["ask-remote"] = Asks.RunAsync,
     ["idle-client"] = IdleClients.RunAsync,
     ["failover"] = Outages.FailoverAsync,
@@ -42,6 +45,9 @@ switch (args)
         return 0;
     case [WebNode.Command, var redis, var postgres]:
         await WebNode.ServeAsync(redis, postgres);
+        return 0;
+    case [WebNode.BackplaneCommand, var link, var seed]:
+        await WebNode.ServeOnClusterAsync(int.Parse(link, CultureInfo.InvariantCulture), int.Parse(seed, CultureInfo.InvariantCulture));
         return 0;
     case [PlainPresence.Command]:
         await PlainPresence.ServeAsync();

@@ -13,11 +13,14 @@ public sealed partial class LayerTests
         .. Of("Runtime", "Common Storage Events Membership Links Leases Standalone Controllers Lifecycle"),
         .. Of("Core", "Persistence Sharding Rooms Presence Chat Media Placement Conferences Commands Jobs Hooks Notifications Backups Import"),
         .. Of("Core", "Feed Legacy Diagnostics Admin Setup"),
-        .. Of("Gateway", "Protocol Subscriptions Sessions Files WebSockets Http Api Admin Endpoints"),
+        .. Of("Gateway", "Protocol Subscriptions Sessions Files WebSockets Http Api Hubs Admin Endpoints"),
+        .. Of("SignalR", "Common Wire Links Clients Tables Nodes Hubs Setup"),
     ];
 
     private static readonly Lazy<Architecture> s_product = new(() =>
-        new ArchLoader().LoadAssemblies(typeof(ClusterStoreExtensions).Assembly, typeof(ClusterOptions).Assembly, typeof(ClusterEndpoints).Assembly).Build());
+        new ArchLoader().LoadAssemblies(
+            typeof(ClusterStoreExtensions).Assembly, typeof(ClusterOptions).Assembly, typeof(ClusterEndpoints).Assembly,
+            typeof(SignalR.HubClient).Assembly).Build());
 
     [Fact]
     public void No_type_uses_a_later_layer() => Assert.Equal("", string.Join('\n', Violations(s_product.Value, LayersOfTheSources())));

@@ -2,11 +2,12 @@ using ActorCluster.MultiNode.Tests.Nemesis;
 using ActorCluster.MultiNode.Tests.Nodes;
 using Xunit.Runner.InProc.SystemConsole;
 
-// The tests, and beside them what they start: the nemesis, as anybody runs it, and three servers of their own.
+// The tests, and beside them what they start: the nemesis, as anybody runs it, and servers of their own.
 return args switch
 {
     ["nemesis", .. var rest] => await NemesisCommand.RunAsync(rest),
     _ when args.Contains($"{BlockingServer.Flag}=true") => await BlockingServer.RunAsync(args),
+    _ when args.Contains($"{HubServer.Flag}=true") => await HubServer.RunAsync(args),
     _ when args.Any(arg => arg.StartsWith($"--{StockServer.Downing}=", StringComparison.Ordinal)) => await StockServer.RunAsync(args),
     ["--urls", ..] => await LossyServer.RunAsync(args),
     _ => await ConsoleRunner.Run(args),

@@ -1,12 +1,13 @@
 // Chats in real browsers, through servers that run.sh has built from the packages.
 //   node pages.mjs readme <first node's URL> <its process id>
 //   node pages.mjs shop <URL>
+//   node pages.mjs online <first node's URL> <second node's process id> <its URL>
 
 import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
 import { chromium } from 'playwright-core';
 
-const [, , scenario, url, firstNode] = process.argv;
+const [, , scenario, url, node, secondUrl] = process.argv;
 const browser = await chromium.launch({ executablePath: execSync('command -v chromium').toString().trim() });
 
 async function open(query) {
@@ -31,7 +32,7 @@ const scenarios = {
     await say(ann, '<img src=x> hello');
     await sees(bob, '<img src=x> hello');
 
-    process.kill(Number(firstNode), 'SIGKILL');
+    process.kill(Number(node), 'SIGKILL');
     await say(bob, 'still there?');
 
     await sees(ann, 'still there?');
@@ -50,6 +51,27 @@ const scenarios = {
     const stranger = await browser.newPage();
     await stranger.goto(`${url}/?user=nobody`);
     await stranger.getByText('You are not signed in.').waitFor();
+  },
+
+  async online() {
+    const [ann, bob, eve] = [await browser.newPage(), await browser.newPage(), await browser.newPage()];
+    const lists = (page, names) => page.waitForFunction(
+      expected => [...document.querySelectorAll('#online span')].map(name => name.textContent).join(' ') === expected, names);
+    await ann.goto(`${url}/?user=ann`);
+    await bob.goto(`${secondUrl}/?user=bob`);
+    await eve.goto(`${secondUrl}/?user=<i>eve`);
+    await Promise.all([lists(ann, '<i>eve ann bob'), lists(bob, '<i>eve ann bob')]);
+
+    await bob.getByLabel('Message').fill('<img src=x> hello');
+    await bob.getByLabel('Message').press('Enter');
+    await ann.getByText('bob: <img src=x> hello').waitFor();
+
+    await ann.locator('#online li', { hasText: 'eve' }).getByRole('button').click();
+    await eve.getByText('ann disconnected you.').waitFor();
+    await lists(bob, 'ann bob');
+
+    process.kill(Number(node), 'SIGTERM');
+    await lists(ann, 'ann');
   },
 };
 

@@ -12,7 +12,7 @@ passed=0 failed=0
 browser=$([ "${1:-}" = --without-browser ] || echo yes)
 unset CI # The reader's project has no lock file.
 
-for project in Runtime Core Gateway Client Testing Cli; do
+for project in Runtime Core Gateway SignalR Client Testing Cli; do
   dotnet pack "$root/src/Cluster.$project" -c Release --no-build -o "$work/feed" -v quiet --nologo >"$work/pack" 2>&1 || { cat "$work/pack" >&2; echo "packages: Cluster.$project does not pack." >&2; exit 1; }
 done
 version=$(basename "$work"/feed/ActorCluster.Gateway.*.nupkg .nupkg | sed 's/ActorCluster.Gateway.//')
@@ -62,6 +62,7 @@ from_packages() {
   local port=$((20000 + RANDOM % 10000)) api="$work/FromPackages/api"
   local one=http://localhost:$port two=http://localhost:$((port + 1))
   readme FromPackages "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />" &&
+    sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' "$work/FromPackages/Program.cs" &&
     build "$work/FromPackages" || return
   readme_node FromPackages one "$one" &
   server=$!
@@ -72,6 +73,7 @@ from_packages() {
   (cd "$api" && node_modules/.bin/openapi-typescript "$one/api/chat/openapi.json" -o api.d.ts >/dev/null &&
     node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --target es2022 --module nodenext api.mjs) >&2 || return
   answers '"ready"' "$two/health/ready" && timeout 60 node "$api/api.mjs" "$one" "$two" || return
+  timeout 60 node "$root/tests/packages/hubs.mjs" rooms "$one" "$two" || return
   if [ -n "$browser" ]; then timeout 120 node "$root/tests/packages/pages.mjs" readme "$one" $server || return; else stop || return; fi
   server=$second second="" && stop
 }
@@ -98,11 +100,12 @@ abandon
 
 usings() { printf '<Using Include="%s" />' "$@"; }
 project Manual "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />
+  <PackageReference Include=\"ActorCluster.SignalR\" Version=\"$version\" />
   <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
-  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Feed,Gateway,Hosting,Jobs,Presence,Users} Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting} \
-    Akka.{Persistence.Sql.Hosting,Remote.Hosting} System.Security.Claims System.Text.Json)"
+  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Feed,Gateway,Hosting,Jobs,Presence,SignalR,Users} Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting} \
+    Akka.{Persistence.Sql.Hosting,Remote.Hosting} Microsoft.AspNetCore.SignalR System.Security.Claims System.Text.Json)"
 awk -v to="$work/Manual" -f "$root/tests/packages/snippets.awk" "$root"/README.md \
-  "$root"/docs/{getting-started,existing-cluster,guide,controllers,users,custom-data,filters,feed,http-api}.md &&
+  "$root"/docs/{getting-started,existing-cluster,guide,controllers,users,custom-data,filters,feed,http-api,signalr,signalr-rooms}.md &&
   [ -e "$work/Manual/Example10.cs" ] && build "$work/Manual" -p:OutputType=Library
 count "an example of the manual does not compile." "$work/Manual/build"
 
@@ -152,6 +155,23 @@ moderation() {
 }
 moderation
 count "examples/moderation failed." "$work"/example-moderation/{build,log}
+abandon
+
+signalr() {
+  local port=$((20000 + RANDOM % 10000))
+  local one=http://localhost:$port two=http://localhost:$((port + 1)) seed=$((port + 2))
+  cp -r "$root/examples/signalr" "$work/online" && build "$work/online" || return
+  [ "$(grep -o 'dependency id="[^"]*"' "$work"/cache/actorcluster.signalr/*/*.nuspec | cut -d'"' -f2 | xargs)" = "Akka.Cluster Akka.Hosting" ] || return
+  (cd "$work/online" && exec dotnet bin/Release/net10.0/Online.dll --urls "$one" --Seed $seed) >"$work/online/log1" 2>&1 &
+  server=$!
+  answers 'Who is online' "$one" || return
+  (cd "$work/online" && exec dotnet bin/Release/net10.0/Online.dll --urls "$two" --Seed $seed --Port $((port + 3))) >"$work/online/log2" 2>&1 &
+  second=$!
+  answers 'Who is online' "$two" && timeout 90 node "$root/tests/packages/hubs.mjs" backplane "$one" "$two" &&
+    { [ -z "$browser" ] || timeout 120 node "$root/tests/packages/pages.mjs" online "$one" $second "$two"; }
+}
+signalr
+count "examples/signalr failed, or its package depends on more than Akka.Cluster and Akka.Hosting." "$work"/online/{build,log1,log2}
 abandon
 
 # Akka's durable distributed data fails with any LightningDB but the one that it was built against.

@@ -5,27 +5,35 @@ using System.Text;
 
 namespace ActorCluster.Bench.Chat;
 
-/// <summary>Ten rooms of a hundred WebSocket clients, spread over the nodes. A message counts for each client that it reaches.</summary>
+/// <summary>Rooms of WebSocket clients, spread over the nodes. A message counts for each client that it reaches.</summary>
 internal sealed class Audience : IDisposable
 {
-    public const int Rooms = 10;
-    public const int Members = 100;
-    private const int TextCharacters = 60;
-
-    private readonly Member[] _members = new Member[Rooms * Members];
+    private readonly Member[] _members;
+    private readonly Shape _shape;
     private readonly Dialect _dialect;
     private volatile bool _isFlooding;
     private long _said;
 
-    private Audience(Dialect dialect) => _dialect = dialect;
+    private Audience(Dialect dialect, Shape shape)
+    {
+        _dialect = dialect;
+        _shape = shape;
+        _members = new Member[shape.Rooms * shape.Members];
+    }
+
+    private int Members => _shape.Members;
 
     private long Delivered => _members.Sum(m => m.Delivered);
 
-    public static async Task<Audience> GatherAsync(Dialect dialect, IReadOnlyList<Uri> nodes)
+    public static async Task<Audience> GatherAsync(Dialect dialect, IReadOnlyList<Uri> nodes, Shape shape)
     {
-        var audience = new Audience(dialect);
-        await Parallel.ForAsync(0, Rooms * Members, new ParallelOptions { MaxDegreeOfParallelism = Rooms }, async (i, _) =>
-            audience._members[i] = new Member(audience, i, await dialect.ConnectAsync(nodes[i / Rooms % nodes.Count], $"user{i}", RoomOf(i)).ConfigureAwait(false))).ConfigureAwait(false);
+        var audience = new Audience(dialect, shape);
+        await Parallel.ForAsync(0, audience._members.Length, new ParallelOptions { MaxDegreeOfParallelism = 10 }, async (i, _) =>
+        {
+            var node = nodes[(i / shape.Rooms + i % shape.Rooms) % nodes.Count];
+            var socket = await dialect.ConnectAsync(node, $"user{i}", audience.RoomOf(i)).ConfigureAwait(false);
+            audience._members[i] = new Member(audience, i, socket);
+        }).ConfigureAwait(false);
         return audience;
     }
 
@@ -52,27 +60,33 @@ internal sealed class Audience : IDisposable
         foreach (var member in _members) member.Socket.Dispose();
     }
 
-    private static string RoomOf(int member) => $"room{member % Rooms}";
+    public string RoomOf(int member) => $"room{member % _shape.Rooms}";
 
     /// <summary>The window closes when all that was said has reached everybody.</summary>
     private async Task<Turn> MeasureAsync(int[] servers, Func<Task> talk)
     {
         foreach (var member in _members) member.Waits = new Latencies();
+        var framesBefore = _members.Sum(m => m.Frames);
         var (before, own, close) = (Delivered, Environment.CpuUsage.TotalTime, Window.Open(servers));
         await talk().ConfigureAwait(false);
         for (var since = Stopwatch.GetTimestamp(); Delivered != Interlocked.Read(ref _said) * Members; await Task.Delay(2).ConfigureAwait(false))
             if (Stopwatch.GetElapsedTime(since).TotalSeconds > 30) throw new TimeoutException($"{Delivered} of {_said * Members} were delivered at {_dialect.Path}.");
         var (window, clients, waits) = (close(Delivered - before), Environment.CpuUsage.TotalTime - own, _members.Select(m => m.Waits).ToList());
-        return new Turn(window, clients.TotalMicroseconds / window.Operations, Latencies.Percentile(waits, 0.5), Latencies.Percentile(waits, 0.99));
+        return new Turn(window, clients.TotalMicroseconds / window.Operations, Latencies.Percentile(waits, 0.5), Latencies.Percentile(waits, 0.99))
+        {
+            DeliveriesPerFrame = window.Operations / (_members.Sum(m => m.Frames) - framesBefore),
+        };
     }
 
     /// <summary>Deliveries in a window, what of the CPU for each was the clients', and the time from saying to delivery.</summary>
-    internal sealed record Turn(Window Window, double ClientUs, double P50Us, double P99Us);
+    internal sealed record Turn(Window Window, double ClientUs, double P50Us, double P99Us)
+    {
+        /// <summary>How well the servers batch. A frame is one write to a socket.</summary>
+        public double DeliveriesPerFrame { get; init; }
+    }
 
     private sealed class Member
     {
-        private const int Timed = 16; // Every so many-th delivery.
-
         private readonly Audience _audience;
         private readonly int _number;
         private readonly byte[] _own;
@@ -86,7 +100,11 @@ internal sealed class Audience : IDisposable
 
         public WebSocket Socket { get; }
 
+        private int TextCharacters => _audience._shape.TextCharacters;
+
         public long Delivered { get; private set; }
+
+        public long Frames { get; private set; }
 
         public Latencies Waits { get; set; } = new();
 
@@ -94,7 +112,8 @@ internal sealed class Audience : IDisposable
         public ValueTask SayAsync(long? due = null)
         {
             Interlocked.Increment(ref _audience._said);
-            var frame = _audience._dialect.Say(Interlocked.Increment(ref _id), RoomOf(_number), $"~{_number:0000}{due ?? Stopwatch.GetTimestamp():x16}".PadRight(TextCharacters, 'x'));
+            var text = $"~{_number:0000}{due ?? Stopwatch.GetTimestamp():x16}".PadRight(TextCharacters, 'x');
+            var frame = _audience._dialect.Say(Interlocked.Increment(ref _id), _audience.RoomOf(_number), text);
             return Socket.SendAsync(Encoding.UTF8.GetBytes(frame).AsMemory(), WebSocketMessageType.Text, true, default);
         }
 
@@ -106,6 +125,7 @@ internal sealed class Audience : IDisposable
                 var part = await Socket.ReceiveAsync(buffer.AsMemory(length), default).ConfigureAwait(false);
                 length += part.Count;
                 if (!part.EndOfMessage) continue;
+                Frames++;
                 if (Take(buffer.AsSpan(0, length)) && _audience._isFlooding) await SayAsync().ConfigureAwait(false);
                 length = 0;
             }
@@ -118,7 +138,9 @@ internal sealed class Audience : IDisposable
             for (int at; (at = frame.IndexOf((byte)'~') + 1) > 0; frame = frame[(at + TextCharacters - 1)..])
             {
                 hasOwn |= frame[at..].StartsWith(_own);
-                if ((Delivered++ + _number / Rooms) % Timed == 0) Waits.Add(Stopwatch.GetTimestamp() - long.Parse(frame.Slice(at + 4, 16), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
+                // A sample keeps the clients cheap in a flood; a paced load has too few deliveries for that.
+                if ((Delivered++ + _number / _audience._shape.Rooms) % 16 != 0 && _audience._isFlooding) continue;
+                Waits.Add(Stopwatch.GetTimestamp() - long.Parse(frame.Slice(at + 4, 16), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
             }
             return hasOwn;
         }

@@ -15,7 +15,7 @@ internal static class IdleClients
 
     public static async Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
     {
-        var clients = Math.Clamp(options.Rooms * Audience.Members, 5 * Audience.Members, ClientsMax);
+        var clients = Math.Clamp(options.Rooms * Shape.Medium.Members, 5 * Shape.Medium.Members, ClientsMax);
         var (ours, bare, hub) = (new List<double>(), new List<double>(), new List<double>());
         for (var run = 0; run < options.Runs; run++)
         {
@@ -42,7 +42,7 @@ internal static class IdleClients
     private static async Task<double> BytesAsync(Dialect dialect, Uri node, int server, int clients)
     {
         var sockets = new ConcurrentBag<WebSocket>();
-        var first = Audience.Members; // They pay for what is made once.
+        var first = Shape.Medium.Members; // They pay for what is made once.
         var (before, after) = (await ResidentWithAsync(first).ConfigureAwait(false), await ResidentWithAsync(clients).ConfigureAwait(false));
         foreach (var socket in sockets) socket.Dispose();
         return (after - before) / (double)(clients - first);
@@ -50,7 +50,7 @@ internal static class IdleClients
         async Task<long> ResidentWithAsync(int count)
         {
             await Parallel.ForAsync(sockets.Count, count, new ParallelOptions { MaxDegreeOfParallelism = 50 }, async (i, _) =>
-                sockets.Add(await dialect.ConnectAsync(node, $"user{i}", $"room{i / Audience.Members}").ConfigureAwait(false))).ConfigureAwait(false);
+                sockets.Add(await dialect.ConnectAsync(node, $"user{i}", $"room{i / Shape.Medium.Members}").ConfigureAwait(false))).ConfigureAwait(false);
             using var process = Process.GetProcessById(server);
             return process.WorkingSet64;
         }

@@ -1,4 +1,9 @@
 using System.Net.WebSockets;
+using System.Text.Json.Serialization.Metadata;
+using ActorCluster.SignalR;
+using Akka.Cluster.Hosting;
+using Akka.Hosting;
+using Akka.Remote.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.SignalR;
@@ -12,15 +17,33 @@ namespace ActorCluster.Bench.Yardsticks;
 internal static class WebNode
 {
     public const string Command = "--web";
+    public const string BackplaneCommand = "--backplane";
 
     /// <summary>Says its URL, and serves until its standard input ends. An empty setting is left out.</summary>
-    public static async Task ServeAsync(string redis, string postgres)
+    public static Task ServeAsync(string redis, string postgres) => ServeAsync(hubs =>
+    {
+        if (redis.Length > 0) hubs.AddStackExchangeRedis(redis);
+        if (postgres.Length > 0)
+            hubs.Services.AddSingleton(NpgsqlDataSource.Create($"{postgres};Maximum Pool Size=64;Max Auto Prepare=4;No Reset On Close=true"));
+    });
+
+    /// <summary>The same hub over our backplane, in a cluster with Akka.NET's default settings.</summary>
+    public static Task ServeOnClusterAsync(int link, int seed) => ServeAsync(hubs => AddBackplane(hubs, link, seed));
+
+    public static void AddBackplane(ISignalRServerBuilder hubs, int link, int seed) => hubs.AddClusterBackplane().Services
+        .AddAkka("bench", akka => akka
+            .AddHocon("akka.stdout-loglevel = OFF", HoconAddMode.Prepend)
+            .ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
+            .WithRemoting("127.0.0.1", link)
+            .WithClustering(new ClusterOptions { SeedNodes = [$"akka.tcp://bench@127.0.0.1:{seed}"] })
+            .WithClusterBackplane());
+
+    private static async Task ServeAsync(Action<ISignalRServerBuilder> scaleOut)
     {
         var builder = WebApplication.CreateBuilder(["--urls", "http://127.0.0.1:0"]);
         builder.Logging.ClearProviders();
-        var hubs = builder.Services.AddSignalR().AddJsonProtocol(json => json.PayloadSerializerOptions.TypeInfoResolver = new System.Text.Json.Serialization.Metadata.DefaultJsonTypeInfoResolver());
-        if (redis.Length > 0) hubs.AddStackExchangeRedis(redis);
-        if (postgres.Length > 0) builder.Services.AddSingleton(NpgsqlDataSource.Create($"{postgres};Maximum Pool Size=64;Max Auto Prepare=4;No Reset On Close=true"));
+        scaleOut(builder.Services.AddSignalR()
+            .AddJsonProtocol(json => json.PayloadSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver()));
         await using var app = builder.Build();
         app.UseWebSockets();
         app.MapHub<ChatHub>("/hub");

@@ -11,18 +11,19 @@ internal sealed class ApiLimits
     /// <summary>Streams count as connections instead.</summary>
     public Func<ApiCall, Task> Around(string pattern, Func<ApiCall, Task> handle) =>
         pattern.EndsWith("/events", StringComparison.Ordinal) ? handle
-        : call => WithinAsync(pattern.EndsWith("/search", StringComparison.Ordinal) ? _searches : _requests, call, handle);
+        : call => WithinAsync(call.Caller.User, isSearch: pattern.EndsWith("/search", StringComparison.Ordinal), () => handle(call));
 
-    private static async Task WithinAsync(Places places, ApiCall call, Func<ApiCall, Task> handle)
+    public async Task WithinAsync(string user, bool isSearch, Func<Task> handle)
     {
-        if (!places.TryEnter(call.Caller.User)) throw ApiProblem.Later("Busy", "Too many such requests are under way; wait for their answers first.");
+        var places = isSearch ? _searches : _requests;
+        if (!places.TryEnter(user)) throw ApiProblem.Later("Busy", "Too many such requests are under way; wait for their answers first.");
         try
         {
-            await handle(call).ConfigureAwait(false);
+            await handle().ConfigureAwait(false);
         }
         finally
         {
-            places.Leave(call.Caller.User);
+            places.Leave(user);
         }
     }
 }

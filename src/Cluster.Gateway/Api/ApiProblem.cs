@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Ends a request of the HTTP API with problem details (RFC 9457).</summary>
+/// <summary>Ends a <see cref="UserCall"/>; in the HTTP API with problem details (RFC 9457).</summary>
 /// <param name="rejection">Its code is that of the client protocol.</param>
 internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Message)
 {
@@ -13,6 +13,8 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
         : this(new Rejection(code, message))
     {
     }
+
+    public Rejection Rejection => rejection;
 
     private int Status => rejection.Code switch
     {
@@ -32,9 +34,16 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
 
     public static ApiProblem Invalid(string message) => new(Rejection.BadCommand, message);
 
-    public static ApiProblem Of(HostException failure) => failure.Kind == HostFailure.IdUsed
-        ? new("IdUsed", "This Idempotency-Key was used for another request to this room. Give each request its own.")
-        : new(new Rejection(failure.Kind.ToString(), failure.Message) { RetryAfterMs = failure.IsRetryable ? 1_000 : null });
+    /// <summary>Null for an exception that is a bug.</summary>
+    public static ApiProblem? Of(Exception cause) => cause switch
+    {
+        ApiProblem problem => problem,
+        HostException { Kind: HostFailure.IdUsed } =>
+            new("IdUsed", "This idempotency key was used for another request to this room. Give each request its own."),
+        HostException failure => new(new Rejection(failure.Kind.ToString(), failure.Message) { RetryAfterMs = failure.IsRetryable ? 1_000 : null }),
+        InvalidDataException => Later("Unavailable", cause.Message),
+        _ => null,
+    };
 
     public static ApiProblem Later(string code, string message) => new(new Rejection(code, message) { RetryAfterMs = 1_000 });
 

@@ -1,5 +1,4 @@
 using System.Text;
-using ActorCluster.Commands;
 using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -33,69 +32,46 @@ internal sealed class RoomEventStream(ApiCall call, string room, CancellationTok
 
     private async Task RunAsync()
     {
-        var (claimed, at) = PositionOf(call);
-        var (host, user) = (call.Gateway.Host, call.Caller.User);
-        var standing = await host.StandingAsync(room, user).ConfigureAwait(false);
-        var (access, denied) = AccessRequest.Of(call.Caller, room, standing);
-        if (denied is not null) throw new ApiProblem(denied);
-        var shared = claimed is { } seq ? await call.Gateway.Relays.SharedAsync(room, seq, at, standing).ConfigureAwait(false) : standing.Head;
-        if (stop.IsCancellationRequested || !call.Gateway.TakesClients) throw ApiProblem.Later("Unavailable", "This node cannot serve now; ask again.");
-
-        var after = access.Clamp(shared);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        await using var events = ResumableStream.ReadAsync(call, room, PositionOf(call), ending.Token).GetAsyncEnumerator(ending.Token);
+        // The first step checks the access, so a rejection still gets its status code.
+        var next = Task.FromResult(await events.MoveNextAsync().ConfigureAwait(false));
         _response.ContentType = "text/event-stream; charset=utf-8";
         _response.Headers["X-Accel-Buffering"] = "no";
         call.Context.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
-        await SendAsync("retry: 1000\n\n").ConfigureAwait(false);
-        var time = after == claimed ? at : standing.TimeOf(after);
-        await SendAsync(shared < claimed ? "rewind" : "ready", after, time, $"{{\"after\":{after}}}").ConfigureAwait(false);
-
-        using var reader = new RoomReader();
-        var relay = call.Gateway.Relays.Follow(room, reader);
-        host.Connected(user);
+        call.Gateway.Host.Connected(call.Caller.User);
         try
         {
-            await FollowAsync(reader, relay, access, after).ConfigureAwait(false);
+            await SendAsync("retry: 1000\n\n").ConfigureAwait(false);
+            for (; await PingUntilAsync(next).ConfigureAwait(false); next = events.MoveNextAsync().AsTask())
+            {
+                var sent = events.Current;
+                await SendAsync($"event: {sent.Name}\nid: {sent.Cursor}\ndata: {Encoding.UTF8.GetString(sent.Json)}\n\n").ConfigureAwait(false);
+            }
         }
         finally
         {
-            host.Disconnected(user);
-            relay.Remove(reader);
+            call.Gateway.Host.Disconnected(call.Caller.User);
+            // An enumerator cannot be disposed during a step.
+            await ending.CancelAsync().ConfigureAwait(false);
+            await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
     /// <summary>A browser that reconnects repeats the URL, so its header comes before the query.</summary>
-    private static (long? Seq, long At) PositionOf(ApiCall call) => call.Context.Request.Headers["Last-Event-ID"].ToString().Split('-', 2) switch
-    {
-        [""] => (call.Input.Number("after"), 0),
-        var parts => (ApiInput.NumberOf("Last-Event-ID", parts[0]), parts is [_, var at] ? ApiInput.NumberOf("Last-Event-ID", at) : 0),
-    };
+    private static (long? Seq, long At) PositionOf(ApiCall call) => call.Context.Request.Headers["Last-Event-ID"].ToString() is { Length: > 0 } id
+        ? StreamEvent.Parse("Last-Event-ID", id)
+        : (call.Input.Number("after"), 0);
 
-    private async Task FollowAsync(RoomReader reader, RoomRelay relay, RoomAccess access, long after)
+    private async Task<bool> PingUntilAsync(Task<bool> next)
     {
-        while (!relay.IsOutdated)
+        while (true)
         {
-            using var untilPing = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            untilPing.CancelAfter(GatewayLimits.PingEvery);
-            try
-            {
-                await foreach (var item in reader.ReadAsync(relay, after, untilPing.Token).ConfigureAwait(false))
-                {
-                    await SendAsync("item", item.Seq, item.AtUnixMs, Encoding.UTF8.GetString(ServerFrames.Item(access.Shown(item)))).ConfigureAwait(false);
-                    after = item.Seq;
-                    if (!access.EndsWith(item, call.Caller.User)) continue;
-                    await SendAsync("left", item.Seq, item.AtUnixMs, $"{{\"after\":{after}}}").ConfigureAwait(false);
-                    return;
-                }
-            }
-            catch (OperationCanceledException) when (untilPing.IsCancellationRequested && !stop.IsCancellationRequested)
-            {
-                await SendAsync(": ping\n\n").ConfigureAwait(false);
-            }
+            await ((Task)next.WaitAsync(GatewayLimits.PingEvery)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (next.IsCompleted) return await next.ConfigureAwait(false);
+            await SendAsync(": ping\n\n").ConfigureAwait(false);
         }
     }
-
-    /// <summary>The JSON has no line break: the writer escapes those in strings, and data is stored without white space.</summary>
-    private Task SendAsync(string name, long seq, long at, string json) => SendAsync($"event: {name}\nid: {seq}-{at}\ndata: {json}\n\n");
 
     private async Task SendAsync(string text)
     {

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway;
 
@@ -21,7 +22,7 @@ public static class ClusterApiEndpoint
     {
         var gatewayOf = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
         var group = endpoints.MapGroup(prefix);
-        var limits = new ApiLimits();
+        var limits = endpoints.ServiceProvider.GetRequiredService<ApiLimits>();
         foreach (var (method, pattern, handle) in Routes(new ApiCommands()))
         {
             var limited = limits.Around(pattern, handle);

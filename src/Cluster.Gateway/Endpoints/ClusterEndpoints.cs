@@ -6,8 +6,10 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway;
 
@@ -20,6 +22,9 @@ public static class ClusterEndpoints
         services.AddClusterServices();
         services.TryAddSingleton<ClusterGateway>();
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, HandshakeFilter>());
+        services.TryAddSingleton<ApiLimits>();
+        services.TryAddSingleton<HubCommands>();
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IConfigureOptions<HubOptions<RoomHub>>, RoomHubOptions>());
         services.TryAddSingleton<IChatFront>(provider => provider.GetRequiredService<ClusterGateway>());
         return services;
     }

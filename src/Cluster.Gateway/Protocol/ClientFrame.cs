@@ -148,14 +148,14 @@ internal abstract record ClientFrame
     }
 
     /// <summary>What the client calls a room, behind the mark of its kind. A public room that is named like one of the others has no legal name, and is refused as such.</summary>
-    private static string? AddressOf(JsonElement of) =>
+    public static string? AddressOf(JsonElement of) =>
         TextOf(of, "room") is { } room ? (RoomKey.KindOf(room) == RoomKind.Public ? room : "")
         : TextOf(of, "conference") is { } conference ? ConferenceKey.Of(conference)
         : TextOf(of, "private") is { } id ? RoomKey.Private(id)
         : TextOf(of, "direct") is { } other ? RoomKey.DirectOf(other)
         : null;
 
-    private static string? TextOf(JsonElement of, string name) =>
+    public static string? TextOf(JsonElement of, string name) =>
         of.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
 
     /// <summary>The number, <paramref name="absent"/> where the field is missing, null where it is something else.</summary>

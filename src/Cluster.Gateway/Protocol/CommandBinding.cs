@@ -55,6 +55,9 @@ internal abstract class QueryBinding(Addressee to, Func<ClientFrame.Command, str
 
     /// <summary>Dispatches what <see cref="RequestOf"/> gave, and returns the answer's frame.</summary>
     public abstract Task<byte[]> AnswerAsync(Request request, QueryContext context);
+
+    /// <summary>Dispatches what <see cref="RequestOf"/> gave, and returns what writes the answer's fields.</summary>
+    public abstract ValueTask<Result<Action<Utf8JsonWriter>>> FieldsAsync(Request request, QueryContext context);
 }
 
 /// <inheritdoc />
@@ -66,10 +69,14 @@ internal sealed class QueryBinding<T>(
 
     public override async Task<byte[]> AnswerAsync(Request request, QueryContext context)
     {
+        var (fields, rejection) = await FieldsAsync(request, context).ConfigureAwait(false);
+        return rejection is null ? ServerFrames.Ok(context.Frame.Id, fields) : ServerFrames.Error(context.Frame.Id, rejection);
+    }
+
+    public override async ValueTask<Result<Action<Utf8JsonWriter>>> FieldsAsync(Request request, QueryContext context)
+    {
         var (value, rejection) = await context.Dispatcher.DispatchAsync(context.Caller, (Request<T>)request).ConfigureAwait(false);
-        return rejection is null
-            ? ServerFrames.Ok(context.Frame.Id, json => write?.Invoke(json, value, context))
-            : ServerFrames.Error(context.Frame.Id, rejection);
+        return rejection is null ? Result.Of<Action<Utf8JsonWriter>>(json => write?.Invoke(json, value, context)) : rejection;
     }
 }
 

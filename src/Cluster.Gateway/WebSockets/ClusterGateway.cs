@@ -72,6 +72,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public RoomRelayDriver Relays => _rooms;
 
+    public bool IsStopped => _isStopped;
+
     public bool TakesClients => !_isStopped && !_node.IsBackEnd && _node.Readiness.IsReady;
 
     public string NotServing => $"Node {NodeName} cannot serve now; try the next host.";
@@ -182,7 +184,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     {
         var found = _sessions.Keys.Where(open => open.User == user && (session is null || open.Credentials.Session == session)).ToList();
         found.ForEach(open => open.SignOut());
-        return found.Count + Streams.End(open => open.User == user && (session is null || open.Session == session));
+        return found.Count + Streams.End(open => open.User == user && (session is null || open.Session == session), isSignOut: true);
     }
 
     public async Task StopAsync(string reason)

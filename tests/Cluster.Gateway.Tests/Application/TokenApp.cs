@@ -3,6 +3,7 @@ using System.Collections.Concurrent;
 using System.Net.Http.Headers;
 using System.Security.Claims;
 using System.Text;
+using System.Text.Json.Serialization.Metadata;
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
@@ -13,6 +14,7 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.BearerToken;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -97,6 +99,9 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
     void ILogger.Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
         Log.Enqueue($"{formatter(state, exception)} {exception}");
 
+    /// <summary>Applications have it by default; the projects of this repository do not.</summary>
+    internal static void WithReflection(JsonHubProtocolOptions json) => json.PayloadSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver();
+
     private static bool IsServing(WebApplication node) =>
         node.Services.GetRequiredService<IGatewayNode>().Readiness.IsReady && node.Services.GetRequiredService<IChatHost>().Nodes.Length == 2;
 
@@ -110,6 +115,8 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
         builder.Services.AddAuthorization();
         builder.Services.AddDataProtection().PersistKeysToCluster();
         builder.Services.AddClusterGateway().AddScoped<IUserDirectory, People>().AddSingleton<IMessageFilter>(new NoSpam(Held.Task));
+        builder.Services.AddSignalR().AddMessagePackProtocol().AddJsonProtocol(WithReflection)
+            .AddHubOptions<OwnHub>(hub => hub.AddClusterPresence());
         builder.Services.AddAkka("collab", akka => akka
             .WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
             {
@@ -121,8 +128,15 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
         app.MapClusterGateway("/ws").RequireAuthorization(policy => policy.RequireAssertion(asked =>
             asked.User.Identity?.IsAuthenticated == true && !asked.User.IsInRole("locked")));
         app.MapClusterApi();
+        app.MapClusterHub();
+        app.MapHub<OwnHub>("/hubs/own");
         _nodes.Add(app);
         await app.StartAsync();
+    }
+
+    private sealed class OwnHub : Hub
+    {
+        public override Task OnConnectedAsync() => Context.UserIdentifier == "Unwanted" ? throw new HubException("Go away.") : Task.CompletedTask;
     }
 
     private sealed class People : IUserDirectory

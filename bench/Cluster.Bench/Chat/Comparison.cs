@@ -1,0 +1,68 @@
+using System.Text.Json.Nodes;
+
+namespace ActorCluster.Bench.Chat;
+
+/// <summary>A chat server on several nodes.</summary>
+/// <param name="Dialect">What its clients speak.</param>
+/// <param name="Nodes">Where they connect.</param>
+/// <param name="Processes">All whose CPU time counts for it, beside the clients'.</param>
+internal sealed record Side(Dialect Dialect, IReadOnlyList<Uri> Nodes, Func<int[]> Processes);
+
+/// <summary>Measures two chat servers in turns: at full load, at half of their own, and at a light one.</summary>
+internal static class Comparison
+{
+    private const int LightMessages = 200;
+
+    public static async Task<Figure> RunAsync(string name, BenchOptions options, Side ourSide, Side theirSide)
+    {
+        using var ourCrowd = await Audience.GatherAsync(ourSide.Dialect, ourSide.Nodes, options.Shape).ConfigureAwait(false);
+        using var theirCrowd = await Audience.GatherAsync(theirSide.Dialect, theirSide.Nodes, options.Shape).ConfigureAwait(false);
+        foreach (var crowd in (Audience[])[ourCrowd, theirCrowd])
+            await crowd.FloodAsync(options.Callers, options.WarmUpSeconds, []).ConfigureAwait(false);
+
+        var (ours, theirs) = (new List<Loads>(), new List<Loads>());
+        for (var run = 0; run < options.Runs; run++)
+        {
+            ours.Add(await MeasureAsync("ours", ourCrowd, ourSide.Processes()).ConfigureAwait(false));
+            theirs.Add(await MeasureAsync("peer", theirCrowd, theirSide.Processes()).ConfigureAwait(false));
+        }
+        return Figure.Beside(name, "deliveries/s", ours.ConvertAll(l => l.Full.Window), theirs.ConvertAll(l => l.Full.Window)) with
+        {
+            P50Us = Window.Median(ours.Select(l => l.Half.P50Us)),
+            P99Us = Window.Median(ours.Select(l => l.Half.P99Us)),
+            More = new Dictionary<string, double>
+            {
+                ["peer_cpu_us_per_op"] = Window.Median(theirs.Select(l => l.Full.Window.CpuUsPerOp)),
+                ["light_cpu_us_per_op"] = Window.Median(ours.Select(l => l.Light.Window.CpuUsPerOp)),
+                ["peer_light_cpu_us_per_op"] = Window.Median(theirs.Select(l => l.Light.Window.CpuUsPerOp)),
+                ["light_p50_us"] = Window.Median(ours.Select(l => l.Light.P50Us)),
+                ["peer_light_p50_us"] = Window.Median(theirs.Select(l => l.Light.P50Us)),
+                ["light_p99_us"] = Window.Median(ours.Select(l => l.Light.P99Us)),
+                ["peer_light_p99_us"] = Window.Median(theirs.Select(l => l.Light.P99Us)),
+            },
+            Config = new Dictionary<string, JsonNode?>
+            {
+                ["nodes"] = options.Nodes,
+                ["rooms"] = options.Shape.Rooms,
+                ["members"] = options.Shape.Members,
+                ["speakers"] = options.Callers,
+                ["runs"] = options.Runs,
+            },
+        };
+
+        async Task<Loads> MeasureAsync(string who, Audience crowd, int[] servers)
+        {
+            var full = await crowd.FloodAsync(options.Callers, options.Seconds, servers).ConfigureAwait(false);
+            var half = await crowd.PaceAsync(full.Window.Rate / 2, options.Seconds, servers).ConfigureAwait(false);
+            var light = await crowd.PaceAsync(LightMessages * options.Shape.Members, options.Seconds, servers).ConfigureAwait(false);
+            if (!options.Json) Console.Error.WriteLine($"{who}: {Told(full)}; {Told(half)}; {Told(light)}");
+            return new Loads(full, half, light);
+        }
+    }
+
+    private static string Told(Audience.Turn turn) =>
+        $"{turn.Window.Rate:0}/s at {turn.Window.CpuUsPerOp:0.0} us (clients {turn.ClientUs:0.0}), {turn.DeliveriesPerFrame:0.00} a frame, " +
+        $"p50 {turn.P50Us / 1000:0.00} ms, p99 {turn.P99Us / 1000:0.0} ms";
+
+    private sealed record Loads(Audience.Turn Full, Audience.Turn Half, Audience.Turn Light);
+}

@@ -1,0 +1,49 @@
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
+using Microsoft.AspNetCore.Http;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>
+/// One call by a signed-in user that needs no session: an HTTP request, or a method of the hub. Each member throws
+/// <see cref="ApiProblem"/> or <see cref="HostException"/> if it fails.
+/// </summary>
+internal class UserCall(ClusterGateway gateway, Credentials credentials)
+{
+    private readonly ClientNames _names = new(credentials.User!, gateway.Host, gateway.Dispatcher.Users);
+
+    public ClusterGateway Gateway { get; } = gateway;
+
+    public Credentials Credentials { get; } = credentials;
+
+    public Caller Caller { get; } = new(credentials.User!, credentials.Principal);
+
+    /// <summary>Checks who asks, and from where.</summary>
+    public static async Task<Credentials> AdmitAsync(HttpContext context, ClusterGateway gateway)
+    {
+        var request = context.Request;
+        var origin = request.Headers.Origin.ToString();
+        var isForeign = origin.Length > 0
+            ? !gateway.MayConnectFrom(origin, request.Host.Value ?? "")
+            : request.Headers["Sec-Fetch-Site"] is ["cross-site" or "same-site"];
+        if (isForeign) throw new ApiProblem("ForeignOrigin", "Pages of another origin may not call this API, unless it is in Cluster:Origins.");
+        if (!gateway.TakesClients) throw ApiProblem.Later("Unavailable", $"Node {gateway.NodeName} cannot serve now; ask again, or another node.");
+        var credentials = Credentials.Of(context, gateway.Options);
+        if (credentials.User is null) throw new ApiProblem("NoUser", credentials.Fault);
+        if (credentials.ExpiresAt <= gateway.UtcNow) throw new ApiProblem("Expired", "The sign-in has expired; get a new token.");
+        await gateway.DisplayNames.NoteAsync(credentials).ConfigureAwait(false);
+        return credentials;
+    }
+
+    /// <summary>The command with the ids of the users that it names, and the key of its room.</summary>
+    public async Task<(ClientFrame.Command Command, string? Room)> ResolveAsync(ClientFrame.Command command)
+    {
+        if (command.Room is not null && _names.KeyOf(command.Room) is null) throw new ApiProblem(CommandBindings.BadRoomName);
+        var resolved = ValueOf(await _names.ResolveAsync(Caller, command).ConfigureAwait(false));
+        return (resolved, resolved.Room is null ? null : _names.KeyOf(resolved.Room));
+    }
+
+    public async Task<T> AskAsync<T>(Request<T> request) => ValueOf(await Gateway.Dispatcher.DispatchAsync(Caller, request).ConfigureAwait(false));
+
+    public static T ValueOf<T>(Result<T> result) => result.Rejection is { } rejection ? throw new ApiProblem(rejection) : result.Value;
+}

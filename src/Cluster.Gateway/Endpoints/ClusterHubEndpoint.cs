@@ -1,0 +1,60 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Connections;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.SignalR;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Rooms and presence for SignalR clients. Neither needs a backplane.</summary>
+public static class ClusterHubEndpoint
+{
+    /// <summary>
+    /// Maps the hub of docs/signalr-rooms.md. Each connection acts as the signed-in user, with the same permissions, policy, filters
+    /// and rate limits as on a WebSocket, and is closed when the sign-in expires.
+    /// </summary>
+    /// <param name="endpoints">The application.</param>
+    /// <param name="pattern">The hub's path.</param>
+    /// <param name="configure">Changes the transports and their options, as in <c>MapHub</c>.</param>
+    /// <returns>The hub's routes, for <c>RequireAuthorization</c> or <c>RequireCors</c>.</returns>
+    /// <exception cref="InvalidOperationException"><c>AddClusterGateway</c> or <c>AddSignalR</c> was not called.</exception>
+    public static IEndpointConventionBuilder MapClusterHub(
+        this IEndpointRouteBuilder endpoints, string pattern = "/hubs/rooms", Action<HttpConnectionDispatcherOptions>? configure = null)
+    {
+        var gatewayOf = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
+        var hub = endpoints.MapHub<RoomHub>(pattern, options =>
+        {
+            options.CloseOnAuthenticationExpiration = true;
+            configure?.Invoke(options);
+        });
+        hub.Add(endpoint =>
+        {
+            var serve = endpoint.RequestDelegate!;
+            endpoint.RequestDelegate = context => context.Request.Query.ContainsKey("id") ? serve(context) : AdmitAsync(context, gatewayOf(), serve);
+        });
+        return hub;
+    }
+
+    /// <summary>
+    /// Makes each connection of a signed-in user count in <c>IPresence</c>: <c>AddSignalR(hubs => hubs.AddClusterPresence())</c>, or
+    /// in <c>AddHubOptions</c> for one hub. It needs <c>AddClusterGateway</c> and <c>WithPresence</c>.
+    /// </summary>
+    public static void AddClusterPresence(this HubOptions options) => options.AddFilter(new PresenceFilter());
+
+    /// <summary>A client takes a failed request as a reason to back off, but a connection that is closed at once as a success.</summary>
+    private static async Task AdmitAsync(HttpContext context, ClusterGateway gateway, RequestDelegate serve)
+    {
+        try
+        {
+            await UserCall.AdmitAsync(context, gateway).ConfigureAwait(false);
+            if (!gateway.TryEnter()) throw ApiProblem.Later("Full", gateway.Full);
+            gateway.Leave();
+        }
+        catch (Exception cause) when (ApiProblem.Of(cause) is { } problem)
+        {
+            await problem.WriteAsync(context.Response).ConfigureAwait(false);
+            return;
+        }
+        await serve(context).ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,53 @@
+using Microsoft.AspNetCore.SignalR;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>One connection to the room hub. It counts as a connection of the gateway, and ends for the same reasons. Thread-safe.</summary>
+internal sealed class HubSession(ClusterGateway gateway, Credentials credentials, HubCallerContext context)
+{
+    private readonly CancellationToken _ended = context.Ended();
+    private int _streams;
+
+    /// <exception cref="ApiProblem">The connection is not admitted.</exception>
+    public static async Task OpenAsync(HubCallerContext context, ClusterGateway gateway)
+    {
+        try
+        {
+            var credentials = await UserCall.AdmitAsync(context.GetHttpContext()!, gateway).ConfigureAwait(false);
+            if (!gateway.TryEnter()) throw ApiProblem.Later("Full", gateway.Full);
+            var session = new HubSession(gateway, credentials, context);
+            context.Items[typeof(HubSession)] = session;
+            _ = gateway.Streams.RunAsync(credentials, session.HoldAsync, session._ended, signOut: context.Abort);
+        }
+        catch (Exception cause) when (ApiProblem.Of(cause) is { Rejection.RetryAfterMs: not null })
+        {
+            context.SendAway();
+        }
+    }
+
+    public static HubSession Of(HubCallerContext context) => context.Items.TryGetValue(typeof(HubSession), out var session)
+        ? (HubSession)session!
+        : throw ApiProblem.Later("Unavailable", "This node cannot serve now; connect again.");
+
+    public UserCall NewCall() => new(gateway, credentials);
+
+    /// <summary>Takes a place for a stream, to be given back with <see cref="LeaveStream"/>.</summary>
+    public void EnterStream()
+    {
+        if (Interlocked.Increment(ref _streams) <= GatewayLimits.RoomsPerSession) return;
+        LeaveStream();
+        throw new ApiProblem("TooManyRooms", $"A connection listens to at most {GatewayLimits.RoomsPerSession} rooms; end a stream first.");
+    }
+
+    public void LeaveStream() => Interlocked.Decrement(ref _streams);
+
+    private async Task HoldAsync(CancellationToken end)
+    {
+        gateway.Host.Connected(credentials.User!);
+        // A gateway that stopped before this connection was listed has not ended it.
+        if (!gateway.IsStopped) await Task.Delay(Timeout.Infinite, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        gateway.Host.Disconnected(credentials.User!);
+        gateway.Leave();
+        if (!_ended.IsCancellationRequested) context.SendAway();
+    }
+}

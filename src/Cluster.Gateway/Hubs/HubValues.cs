@@ -1,0 +1,111 @@
+using System.Buffers;
+using System.Collections;
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Converts between the JSON of the client protocol and the plain values that every hub protocol can carry.</summary>
+internal static class HubValues
+{
+    /// <summary>An argument as a JSON object. It may also be null, or JSON in a string.</summary>
+    /// <exception cref="ApiProblem">It is something else, or too deep.</exception>
+    public static JsonDocument FieldsOf(object? argument)
+    {
+        var json = argument switch
+        {
+            null or JsonElement { ValueKind: JsonValueKind.Null } => [.. "{}"u8],
+            JsonElement { ValueKind: not JsonValueKind.String } element => Encoding.UTF8.GetBytes(element.GetRawText()),
+            IDictionary map => JsonOf(map),
+            _ => Encoding.UTF8.GetBytes(argument.ToString() ?? ""), // A string, or an object of Json.NET.
+        };
+        try
+        {
+            var fields = JsonDocument.Parse(json, new JsonDocumentOptions { MaxDepth = ClientFrame.DepthMax });
+            if (fields.RootElement.ValueKind == JsonValueKind.Object) return fields;
+            fields.Dispose();
+        }
+        catch (JsonException)
+        {
+            if (ClientFrame.TooDeep(json, id: 1) is not null) throw new ApiProblem(CustomData.TooDeep);
+        }
+        throw ApiProblem.Invalid("""The fields must be an object, such as { "room": "lobby" }.""");
+    }
+
+    /// <summary>JSON as dictionaries, lists, strings, numbers and booleans.</summary>
+    public static object? Of(byte[] json)
+    {
+        using var document = JsonDocument.Parse(json);
+        return Of(document.RootElement);
+    }
+
+    private static object? Of(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Object => MapOf(value),
+        JsonValueKind.Array => value.EnumerateArray().Select(Of).ToList(),
+        JsonValueKind.String => value.GetString(),
+        JsonValueKind.Number when value.TryGetInt64(out var whole) => whole,
+        JsonValueKind.Number when value.TryGetDouble(out var number) && double.IsFinite(number) => number,
+        JsonValueKind.Number => value.GetRawText(), // JSON cannot write infinity, and the failure would close every reader's connection.
+        JsonValueKind.Null => null,
+        _ => value.GetBoolean(),
+    };
+
+    private static Dictionary<string, object?> MapOf(JsonElement value)
+    {
+        var map = new Dictionary<string, object?>();
+        foreach (var field in value.EnumerateObject()) map[field.Name] = Of(field.Value);
+        return map;
+    }
+
+    private static byte[] JsonOf(IDictionary map)
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(buffer)) Write(json, map);
+        return buffer.WrittenSpan.ToArray();
+    }
+
+    private static void Write(Utf8JsonWriter json, object? value)
+    {
+        if (json.CurrentDepth > ClientFrame.DepthMax) throw new ApiProblem(CustomData.TooDeep);
+        switch (value)
+        {
+            case null:
+                json.WriteNullValue();
+                break;
+            case string text:
+                json.WriteStringValue(text);
+                break;
+            case bool flag:
+                json.WriteBooleanValue(flag);
+                break;
+            case DateTime time:
+                json.WriteStringValue(time);
+                break;
+            case byte[] bytes:
+                json.WriteBase64StringValue(bytes);
+                break;
+            case IDictionary map:
+                json.WriteStartObject();
+                foreach (DictionaryEntry field in map)
+                {
+                    json.WritePropertyName(Convert.ToString(field.Key, CultureInfo.InvariantCulture)!);
+                    Write(json, field.Value);
+                }
+                json.WriteEndObject();
+                break;
+            case IEnumerable list:
+                json.WriteStartArray();
+                foreach (var element in list) Write(json, element);
+                json.WriteEndArray();
+                break;
+            case IConvertible number when double.IsFinite(number.ToDouble(CultureInfo.InvariantCulture)):
+                json.WriteRawValue(number.ToString(CultureInfo.InvariantCulture));
+                break;
+            default:
+                throw ApiProblem.Invalid("The fields have a value that JSON cannot express.");
+        }
+    }
+}

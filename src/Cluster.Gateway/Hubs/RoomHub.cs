@@ -1,0 +1,77 @@
+using System.Runtime.CompilerServices;
+using Microsoft.AspNetCore.SignalR;
+using Microsoft.Extensions.Options;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Rooms for SignalR clients (docs/signalr-rooms.md). The names and arguments of its public methods are the protocol.</summary>
+internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hub
+{
+    public override Task OnConnectedAsync() => TellingFailuresAsync(async () =>
+    {
+        await HubSession.OpenAsync(Context, gateway).ConfigureAwait(false);
+        return true;
+    });
+
+    public Task<object?> Command(string? name, object? fields) => TellingFailuresAsync(async () =>
+        HubValues.Of(await commands.ExecuteAsync(HubSession.Of(Context).NewCall(), HubCommand.Parse(name ?? "", fields)).ConfigureAwait(false)));
+
+    public async IAsyncEnumerable<object> Listen(object? fields, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        await using var events = ReadAsync(Context, fields, cancel).GetAsyncEnumerator(cancel);
+        var next = () => events.MoveNextAsync().AsTask();
+        while (await TellingFailuresAsync(next).ConfigureAwait(false))
+        {
+            var sent = events.Current;
+            yield return new Dictionary<string, object?> { ["event"] = sent.Name, ["cursor"] = sent.Cursor, ["data"] = HubValues.Of(sent.Json) };
+        }
+    }
+
+    private static async IAsyncEnumerable<StreamEvent> ReadAsync(
+        HubCallerContext context, object? fields, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var session = HubSession.Of(context);
+        var sent = HubCommand.Parse("Listen", fields);
+        if (sent.Command.Room is null) throw ApiProblem.Invalid("Listen needs a room.");
+        var from = sent.Cursor is { Length: > 0 } cursor ? StreamEvent.Parse("cursor", cursor) : (sent.Command.After < 0 ? null : sent.Command.After, 0);
+        session.EnterStream();
+        try
+        {
+            var call = session.NewCall();
+            var (_, room) = await call.ResolveAsync(sent.Command).ConfigureAwait(false);
+            await foreach (var next in ResumableStream.ReadAsync(call, room!, from, cancel).ConfigureAwait(false))
+            {
+                yield return next;
+                if (next.Name == StreamEvent.Left) yield break;
+            }
+            throw ApiProblem.Later("Unavailable", "The stream was interrupted; listen again from your cursor.");
+        }
+        finally
+        {
+            session.LeaveStream();
+        }
+    }
+
+    /// <summary>SignalR shows a client only the message of a <see cref="HubException"/>, so the code is part of it.</summary>
+    private static async Task<T> TellingFailuresAsync<T>(Func<Task<T>> call)
+    {
+        try
+        {
+            return await call().ConfigureAwait(false);
+        }
+        catch (Exception cause) when (ApiProblem.Of(cause) is { Rejection: var rejection })
+        {
+            throw new HubException($"{rejection.Code}{(rejection.RetryAfterMs is null ? "" : " (retry)")}: {rejection.Message}");
+        }
+    }
+}
+
+/// <summary>Gives the room hub the application's options, but the frame size of the client protocol.</summary>
+internal sealed class RoomHubOptions(IOptions<HubOptions> allHubs) : IConfigureOptions<HubOptions<RoomHub>>
+{
+    public void Configure(HubOptions<RoomHub> options)
+    {
+        new HubOptionsSetup<RoomHub>(allHubs).Configure(options);
+        options.MaximumReceiveMessageSize = GatewayLimits.FrameBytes;
+    }
+}

@@ -1,0 +1,23 @@
+namespace ActorCluster.SignalR;
+
+/// <summary>Callers that wait until a stream has got to a position, or until a deadline. Not thread-safe.</summary>
+/// <remarks>Neither positions nor deadlines may decrease from one caller to the next.</remarks>
+internal sealed class Waiters
+{
+    private readonly Queue<(long Position, TimeSpan Deadline, TaskCompletionSource Done)> _waiting = [];
+
+    public bool IsEmpty => _waiting.Count == 0;
+
+    public Task Add(long position, TimeSpan deadline)
+    {
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _waiting.Enqueue((position, deadline, done));
+        return done.Task;
+    }
+
+    public void Release(long position, TimeSpan now = default)
+    {
+        while (_waiting.TryPeek(out var first) && (first.Position <= position || first.Deadline <= now))
+            _waiting.Dequeue().Done.SetResult();
+    }
+}

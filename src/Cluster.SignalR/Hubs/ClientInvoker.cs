@@ -1,0 +1,95 @@
+using System.Buffers;
+using Microsoft.AspNetCore.SignalR;
+using Microsoft.AspNetCore.SignalR.Protocol;
+
+namespace ActorCluster.SignalR;
+
+/// <summary>Asks a client for a result. It throws the exceptions of SignalR's own lifetime managers, which applications rely on.</summary>
+internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer serializer)
+{
+    public async Task<T> InvokeAsync<T>(string connectionId, string method, object?[] args, CancellationToken cancel)
+    {
+        var call = new InvocationMessage(RemoteCalls.NewId(), method, args);
+        Connection? local;
+        lock (backplane.Node.Gate) local = backplane.Local.Table[hub].Find(connectionId);
+        try
+        {
+            var completion = await (local is null ? AskRemote(connectionId, call, typeof(T)) : AskLocalAsync(local, call, typeof(T)))
+                .WaitAsync(cancel).ConfigureAwait(false);
+            return completion.HasResult ? (T)completion.Result! : throw new HubException(completion.Error);
+        }
+        catch (OperationCanceledException) when (cancel.IsCancellationRequested)
+        {
+            lock (backplane.Node.Gate)
+            {
+                backplane.Local.Results.Take(call.InvocationId!);
+                backplane.Calls.Cancel(call.InvocationId!);
+            }
+            throw new HubException("Invocation canceled by the server.");
+        }
+    }
+
+    private async Task<CompletionMessage> AskLocalAsync(Connection connection, InvocationMessage call, Type type)
+    {
+        var payload = HubSerializer.Serialize(call, connection.Queue!.Protocol);
+        var answer = new TaskCompletionSource<CompletionMessage?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        lock (backplane.Node.Gate)
+        {
+            if (backplane.Local.Table[hub].Find(connection.Id) is null)
+            {
+                answer.SetResult(null);
+            }
+            else
+            {
+                backplane.Local.Results.Add(call.InvocationId!, new PendingResult(connection, type, Caller: null, answer.SetResult));
+                backplane.Local.Enqueue(connection, payload);
+            }
+        }
+        connection.Queue.Flush();
+        return await answer.Task.ConfigureAwait(false) ?? throw new IOException($"Connection '{connection.Id}' disconnected.");
+    }
+
+    private Task<CompletionMessage> AskRemote(string connectionId, InvocationMessage call, Type type)
+    {
+        var invoke = new Notice.Invoke(call.InvocationId!, hub, connectionId, serializer.Serialize(call));
+        lock (backplane.Node.Gate)
+        {
+            var owner = backplane.Mesh.OwnerOf(hub, connectionId) ?? throw new IOException($"Connection '{connectionId}' does not exist.");
+            backplane.Mesh.ExpectRoom(owner, backplane.Node.Now);
+            return CompletionOfAsync(backplane.Calls.CallAsync(owner, invoke.Call, invoke), owner.Name);
+        }
+
+        async Task<CompletionMessage> CompletionOfAsync(Task<Notice.Reply?> reply, string node) => await reply.ConfigureAwait(false) switch
+        {
+            null => throw new IOException($"Connection '{connectionId}' disconnected: its node {node} is gone."),
+            { Failure: { } failure } => throw new IOException(failure),
+            { Completion: { } completion } => Parse(completion, type),
+            _ => throw new HubException("Connection disconnected."),
+        };
+    }
+
+    private CompletionMessage Parse(Payload completion, Type type)
+    {
+        var bytes = new ReadOnlySequence<byte>(completion.Bytes);
+        Exception? cause = null;
+        try
+        {
+            if (serializer.ProtocolOf(completion).TryParseMessage(ref bytes, new ResultBinder(type), out var message)
+                && message is CompletionMessage parsed) return parsed;
+        }
+        catch (Exception failure)
+        {
+            cause = failure; // Each protocol has exceptions of its own.
+        }
+        throw new HubException($"Client result wasn't deserializable to {type.Name}.", cause);
+    }
+
+    private sealed class ResultBinder(Type type) : IInvocationBinder
+    {
+        public Type GetReturnType(string invocationId) => type;
+
+        public IReadOnlyList<Type> GetParameterTypes(string methodName) => [];
+
+        public Type GetStreamItemType(string streamId) => type;
+    }
+}

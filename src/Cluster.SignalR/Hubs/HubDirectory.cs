@@ -1,0 +1,85 @@
+using System.Runtime.CompilerServices;
+using System.Threading.Channels;
+using Microsoft.AspNetCore.SignalR;
+
+namespace ActorCluster.SignalR;
+
+/// <inheritdoc />
+internal sealed class HubDirectory<THub>(Backplane backplane) : IHubDirectory<THub>
+    where THub : Hub
+{
+    private readonly long _hub = HubKey<THub>.Value;
+
+    private IEnumerable<HubTable> Tables => backplane.Mesh.Peers.Select(peer => peer.Table[_hub]).Append(backplane.Local.Table[_hub]);
+
+    public async Task<IReadOnlyList<HubClient>> ConnectionsAsync(string? group = null, CancellationToken cancel = default) =>
+        (await ReadAsync(() => In(group), cancel).ConfigureAwait(false)).ConvertAll(connection => connection.Describe());
+
+    public Task<int> CountConnectionsAsync(string? group = null, CancellationToken cancel = default) =>
+        ReadAsync(() => Tables.Sum(table => table.In(group).Count), cancel);
+
+    public async Task<IReadOnlyList<string>> UsersAsync(string? group = null, CancellationToken cancel = default) =>
+        [.. UsersOf(await ReadAsync(() => In(group), cancel).ConfigureAwait(false)).Order(StringComparer.Ordinal)];
+
+    public async Task<int> CountUsersAsync(string? group = null, CancellationToken cancel = default) =>
+        UsersOf(await ReadAsync(() => In(group), cancel).ConfigureAwait(false)).Count();
+
+    public Task<bool> IsOnlineAsync(string userId, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(userId);
+        return ReadAsync(() => Tables.Any(table => table.HasUser(userId)), cancel);
+    }
+
+    public async IAsyncEnumerable<HubChange> WatchAsync(string? group = null, [EnumeratorCancellation] CancellationToken cancel = default)
+    {
+        var (present, changes) = await ReadAsync(() => BeginWatch(group), cancel).ConfigureAwait(false);
+        try
+        {
+            foreach (var connection in present) yield return new HubChange(connection.Describe(), HasJoined: true);
+            await foreach (var change in changes.Reader.ReadAllAsync(cancel).ConfigureAwait(false)) yield return change;
+        }
+        finally
+        {
+            lock (backplane.Node.Gate) backplane.Watchers.Remove(_hub, group, changes);
+        }
+    }
+
+    public Task CloseConnectionAsync(string connectionId, string? reason = null, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(connectionId);
+        return CloseAsync(Target.Connection(_hub, connectionId), reason, cancel);
+    }
+
+    public Task CloseUserAsync(string userId, string? reason = null, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(userId);
+        return CloseAsync(new Target(_hub, TargetKind.Users, [userId]), reason, cancel);
+    }
+
+    private static IEnumerable<string> UsersOf(List<Connection> connections) =>
+        connections.Select(connection => connection.User).OfType<string>().Distinct();
+
+    /// <summary>A copy, so that the rest of a query does not hold the gate.</summary>
+    private List<Connection> In(string? group) => [.. Tables.SelectMany(table => table.In(group))];
+
+    private (List<Connection> Present, Channel<HubChange> Changes) BeginWatch(string? group) =>
+        backplane.Readiness.IsReady ? (In(group), backplane.Watchers.Add(_hub, group)) : throw new IOException(Readiness.Stopped);
+
+    private async Task<T> ReadAsync<T>(Func<T> read, CancellationToken cancel)
+    {
+        await backplane.Readiness.WaitAsync(cancel).ConfigureAwait(false);
+        lock (backplane.Node.Gate) return read();
+    }
+
+    private async Task CloseAsync(Target target, string? reason, CancellationToken cancel)
+    {
+        await backplane.Readiness.WaitAsync(cancel).ConfigureAwait(false);
+        Task closed;
+        lock (backplane.Node.Gate)
+        {
+            var elsewhere = backplane.Calls.CallOwnersAsync(target, call => new Notice.Close(call, target, reason));
+            closed = Task.WhenAll(elsewhere, backplane.Local.CloseAsync(target, reason));
+        }
+        await closed.WaitAsync(cancel).ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,172 @@
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace ActorCluster.SignalR;
+
+/// <summary>One node's backplane for all hubs, and what the cluster does to it. It knows nothing of Akka. Thread-safe.</summary>
+/// <remarks>Every node has a copy of every other node's connections and groups, so it routes messages and answers queries by itself.</remarks>
+internal sealed class Backplane
+{
+    public static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(500);
+
+    private static readonly TimeSpan s_drainWithin = TimeSpan.FromSeconds(2);
+
+    private readonly NoticeHandler _handler;
+    private volatile bool _isLeaving;
+
+    public Backplane(IOptions<ClusterBackplaneOptions> options, ILoggerFactory logs, TimeProvider time)
+    {
+        Node = new NodeContext(options.Value, time, logs.CreateLogger("ActorCluster.SignalR"));
+        Readiness = new Readiness(Node);
+        Mesh = new Mesh(Node);
+        Calls = new RemoteCalls(Node, Mesh);
+        Local = new LocalClients(Node, Mesh, Watchers);
+        _handler = new NoticeHandler(Node, Mesh, Local, Calls);
+    }
+
+    public NodeContext Node { get; }
+
+    public Readiness Readiness { get; }
+
+    public Watchers Watchers { get; } = new();
+
+    public Mesh Mesh { get; }
+
+    public RemoteCalls Calls { get; }
+
+    public LocalClients Local { get; }
+
+    /// <summary>It takes no new connections.</summary>
+    public bool IsLeaving => _isLeaving;
+
+    /// <summary>Whether an actor system runs it.</summary>
+    public bool IsAttached { get; set; }
+
+    public void AddPeer(long self, long uid, string name, Action<Frame> send)
+    {
+        lock (Node.Gate)
+        {
+            var peer = new Peer(uid, name, new Link(self, uid), new NodeTable(Watchers), send) { IsLatecomer = Readiness.IsReady };
+            Mesh.Peers.Add(peer);
+            if (peer.IsLatecomer) Mesh.Post(peer, new Notice.Serving());
+            Mesh.Introduce(peer, Local.Table);
+        }
+    }
+
+    public bool IsEstablished(long uid)
+    {
+        lock (Node.Gate) return Mesh.Find(uid) is { Link.IsEstablished: true };
+    }
+
+    public void RemovePeer(long uid)
+    {
+        Peer? peer;
+        int connections;
+        lock (Node.Gate)
+        {
+            if ((peer = Mesh.Find(uid)) is null) return;
+            connections = peer.Table.Count;
+            Mesh.Peers.Remove(peer);
+            peer.Link.Close();
+            peer.Table.Clear();
+            Calls.Removed(peer);
+            Local.Results.Abandon(peer);
+        }
+        Node.Log.NodeRemoved(peer.Name, connections);
+    }
+
+    public void Receive(Frame frame)
+    {
+        lock (Node.Gate)
+        {
+            if (Mesh.Find(frame.From) is not { } peer) return;
+            var now = Node.Now;
+            if (peer.Link.Receive(frame, now))
+            {
+                peer.Table.Clear();
+                Missed(peer, cause: null);
+            }
+            if (peer.Link.IsSuspended && peer.Link.IsResponsive(now))
+            {
+                Calls.Fail(peer);
+                peer.Link.Resume();
+                Mesh.Introduce(peer, Local.Table);
+            }
+            while (peer.Link.TryRead(out var entry)) Apply(peer, entry);
+            if (peer.Link.HasFrames) Mesh.FlushSoon();
+        }
+    }
+
+    public void Tick()
+    {
+        lock (Node.Gate)
+        {
+            var now = Node.Now;
+            foreach (var peer in Mesh.Peers)
+            {
+                peer.Link.Tick(now);
+                if (Calls.IsGivenUp(peer, now)) Calls.Fail(peer);
+            }
+            if (Mesh.Peers.Count > 0) Mesh.FlushSoon();
+        }
+    }
+
+    /// <summary>Sends the clients to other nodes, and waits briefly until those nodes have what the hubs sent last.</summary>
+    public async Task LeaveAsync()
+    {
+        await CloseClientsAsync().ConfigureAwait(false);
+        Task settled;
+        // Any entry makes the peers acknowledge at once, and this one changes nothing.
+        lock (Node.Gate) settled = Mesh.PublishAsync(new Notice.Cancel(""));
+        await settled.WaitAsync(s_drainWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>A node outside the cluster would lose messages without telling anybody, so it serves nobody.</summary>
+    public void Stop()
+    {
+        Readiness.Stop();
+        _ = CloseClientsAsync();
+        lock (Node.Gate)
+        {
+            Watchers.EndAll(Readiness.Stopped);
+            foreach (var peer in Mesh.Peers)
+            {
+                Calls.Fail(peer);
+                peer.Link.Close();
+            }
+            Mesh.Peers.Clear();
+        }
+    }
+
+    private Task CloseClientsAsync()
+    {
+        lock (Node.Gate)
+        {
+            _isLeaving = true;
+            return Local.ResetAllAsync("The server is leaving its cluster.");
+        }
+    }
+
+    private void Apply(Peer peer, ReadOnlySpan<byte> entry)
+    {
+        try
+        {
+            var notice = NoticeReader.Decode(entry);
+            if (notice is Notice.Serving && peer.IsLatecomer) Missed(peer, cause: null);
+            else if (notice is not null) _handler.Apply(peer, notice);
+        }
+        catch (InvalidDataException cause)
+        {
+            Missed(peer, cause);
+        }
+    }
+
+    /// <summary>Nobody knows whom the lost messages were for, so all clients are told, by being closed.</summary>
+    private void Missed(Peer peer, Exception? cause)
+    {
+        var count = Local.Table.Count;
+        Node.LogLater(log => log.MessagesMissed(cause, peer.Name, count));
+        Calls.Fail(peer);
+        _ = Local.ResetAllAsync("Messages from another server were lost.");
+    }
+}

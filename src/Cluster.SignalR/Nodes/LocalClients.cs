@@ -1,0 +1,98 @@
+namespace ActorCluster.SignalR;
+
+/// <summary>This node's connections. Each change completes when all nodes route accordingly. Callers hold the gate.</summary>
+internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watchers)
+{
+    private readonly List<Connection> _selected = [];
+    private readonly BatchDelay _delay = new(node.Options.MaxBatchDelay);
+
+    public Flusher Flusher => field ??= new(() => _delay.Current);
+
+    public NodeTable Table { get; } = new(watchers);
+
+    public ClientResults Results { get; } = new();
+
+    public Task AddAsync(Connection connection)
+    {
+        Table[connection.Hub].Add(connection);
+        return mesh.PublishAsync(new Notice.Connected(connection.Hub, connection.Id, connection.User));
+    }
+
+    public Task RemoveAsync(Connection connection)
+    {
+        if (!Table[connection.Hub].Remove(connection)) return Task.CompletedTask;
+        Results.Disconnected(connection);
+        return mesh.PublishAsync(new Notice.Disconnected(connection.Hub, connection.Id));
+    }
+
+    /// <summary>Publishes even what changes nothing, because an earlier call for the same change may still be waiting.</summary>
+    public Task SetGroupAsync(Connection connection, string group, bool isMember)
+    {
+        Table[connection.Hub].SetGroup(connection, group, isMember);
+        return mesh.PublishAsync(new Notice.Grouped(connection.Hub, connection.Id, group, isMember));
+    }
+
+    /// <param name="message">For whichever recipients this node has.</param>
+    /// <param name="sender">Null for a message from another node.</param>
+    public void Deliver(Notice.Send message, Delivery? sender = null)
+    {
+        if (!Table[message.Target.Hub].Select(message.Target, _selected)) return;
+        _delay.CountMessage(node.Now);
+        var isQuiet = _delay.Current == TimeSpan.Zero;
+        foreach (var connection in _selected)
+        {
+            if (Payload.In(connection.Queue!.ProtocolName, message.Forms) is not { } payload)
+            {
+                CloseForProtocol(connection, connection.Queue.ProtocolName);
+                continue;
+            }
+            var mustFlush = Enqueue(connection, payload);
+            if (sender?.Takes(connection.Queue, isQuiet) != true && mustFlush) Flusher.Add(connection.Queue);
+        }
+        _selected.Clear();
+    }
+
+    /// <summary>Queues a message, or closes a client that is too far behind.</summary>
+    /// <returns>True if the caller must have the queue flushed.</returns>
+    public bool Enqueue(Connection connection, Payload payload)
+    {
+        if (connection.IsClosing) return false;
+        if (connection.Queue!.Backlog <= node.Options.MaxClientBacklogBytes) return connection.Queue.Add(payload);
+        CloseAsSlow(connection);
+        return false;
+    }
+
+    /// <summary>Closes connections for good: their clients do not reconnect by themselves.</summary>
+    public Task CloseAsync(in Target target, string? reason)
+    {
+        List<Connection> found = [];
+        Table[target.Hub].Select(target, found);
+        return Task.WhenAll(found.ConvertAll(connection => CloseAsync(connection, reason, allowReconnect: false)));
+    }
+
+    /// <summary>Makes all clients reconnect. Completes when they have been told.</summary>
+    public Task ResetAllAsync(string reason) =>
+        Task.WhenAll(Table.All.ToList().ConvertAll(connection => Close(connection, reason, allowReconnect: true).Told));
+
+    private void CloseAsSlow(Connection connection)
+    {
+        connection.Queue!.Clear();
+        node.LogLater(log => log.SlowClient(connection.Id));
+        _ = CloseAsync(connection, "The client does not read its messages fast enough.", allowReconnect: true);
+    }
+
+    private void CloseForProtocol(Connection connection, string protocol)
+    {
+        node.LogLater(log => log.ProtocolMissing(connection.Id, protocol));
+        _ = CloseAsync(connection, $"A server cannot send messages in the protocol '{protocol}'.", allowReconnect: true);
+    }
+
+    private Task CloseAsync(Connection connection, string? reason, bool allowReconnect) => Close(connection, reason, allowReconnect).Removed;
+
+    private (Task Removed, Task Told) Close(Connection connection, string? reason, bool allowReconnect)
+    {
+        if (connection.IsClosing) return (Task.CompletedTask, Task.CompletedTask);
+        connection.IsClosing = true;
+        return (RemoveAsync(connection), connection.Queue!.CloseAsync(reason, allowReconnect));
+    }
+}

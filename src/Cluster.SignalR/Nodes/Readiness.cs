@@ -1,0 +1,55 @@
+namespace ActorCluster.SignalR;
+
+/// <summary>Holds calls back until the node has joined, and rejects them once it has left. Thread-safe.</summary>
+internal sealed class Readiness(NodeContext node)
+{
+    public const string Stopped = "This node has left the cluster, so its SignalR backplane has stopped.";
+
+    private const int WaitingMax = 50_000;
+
+    private readonly TaskCompletionSource _decided = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile string _obstacle = "its actor system has not started";
+    private volatile bool _hasStopped;
+    private int _waiting;
+
+    public bool IsReady => _decided.Task.IsCompleted && !_hasStopped;
+
+    /// <param name="obstacle">Why the node is not ready, as a clause.</param>
+    public void Explain(string obstacle) => _obstacle = obstacle;
+
+    public void Open() => _decided.TrySetResult();
+
+    public void Stop()
+    {
+        _hasStopped = true;
+        _decided.TrySetResult();
+    }
+
+    /// <exception cref="InvalidOperationException">The node has not joined in time, or has left.</exception>
+    public ValueTask WaitAsync(CancellationToken cancel)
+    {
+        cancel.ThrowIfCancellationRequested();
+        return IsReady ? default : new(WaitForJoinAsync(cancel));
+    }
+
+    private async Task WaitForJoinAsync(CancellationToken cancel)
+    {
+        try
+        {
+            if (Interlocked.Increment(ref _waiting) > WaitingMax) throw NotReady($"and {WaitingMax} calls are waiting for it");
+            await _decided.Task.WaitAsync(node.Options.Timeout, node.Time, cancel).ConfigureAwait(false);
+        }
+        catch (TimeoutException)
+        {
+            throw NotReady($"after {node.Options.Timeout.TotalSeconds:0} s");
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _waiting);
+        }
+        if (_hasStopped) throw new InvalidOperationException(Stopped);
+    }
+
+    private InvalidOperationException NotReady(string when) =>
+        new($"The SignalR backplane of this node is not ready {when}: {_obstacle}. The call had no effect.");
+}

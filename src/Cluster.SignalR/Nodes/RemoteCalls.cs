@@ -1,0 +1,76 @@
+namespace ActorCluster.SignalR;
+
+/// <summary>The calls of this node that wait for another node's reply. Callers hold the gate.</summary>
+internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
+{
+    private readonly Dictionary<string, (Peer Peer, TaskCompletionSource<Notice.Reply?> Reply)> _pending = [];
+
+    /// <summary>It is unique across nodes, and unlike the numbers that clients give their own streams.</summary>
+    public static string NewId() => Guid.NewGuid().ToString("N");
+
+    /// <returns>
+    /// Null if the node was removed. It fails with <see cref="IOException"/> if the node does not answer; the call may still take effect.
+    /// </returns>
+    public Task<Notice.Reply?> CallAsync(Peer peer, string id, Notice call)
+    {
+        var reply = new TaskCompletionSource<Notice.Reply?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        _pending.Add(id, (peer, reply));
+        mesh.Post(peer, call);
+        return reply.Task;
+    }
+
+    /// <summary>
+    /// Calls the nodes that are known to have a connection of the target. Nodes that may have one get the notice too, but are not
+    /// waited for.
+    /// </summary>
+    public Task CallOwnersAsync(Target target, Func<string, Notice> callOf)
+    {
+        var now = node.Now;
+        List<Task> replies = [];
+        foreach (var peer in mesh.Peers.Where(peer => peer.MayHave(target, now)))
+        {
+            var id = NewId();
+            if (peer.Table[target.Hub].Select(target, found: null)) replies.Add(CallAsync(peer, id, callOf(id)));
+            else mesh.Post(peer, callOf(id));
+        }
+        return Task.WhenAll(replies);
+    }
+
+    public void Complete(Notice.Reply reply)
+    {
+        if (_pending.Remove(reply.Call, out var call)) call.Reply.SetResult(reply);
+    }
+
+    public void Cancel(string id)
+    {
+        if (_pending.Remove(id, out var call)) mesh.Post(call.Peer, new Notice.Cancel(id));
+    }
+
+    public void Removed(Peer peer)
+    {
+        foreach (var (_, reply) in Take(peer)) reply.SetResult(null);
+    }
+
+    /// <summary>Fails the calls to a node whose replies may never come.</summary>
+    public void Fail(Peer peer)
+    {
+        foreach (var (id, reply) in Take(peer))
+        {
+            mesh.Post(peer, new Notice.Cancel(id));
+            reply.SetException(Unreachable(peer));
+        }
+    }
+
+    public bool IsGivenUp(Peer peer, TimeSpan now) =>
+        peer.Link.IsSuspended || (!peer.Link.IsResponsive(now) && peer.Link.SilentFor(now) > node.Options.Timeout);
+
+    private static IOException Unreachable(Peer peer) =>
+        new($"The connection is on node {peer.Name}, which does not answer. The call may still take effect.");
+
+    private List<(string Id, TaskCompletionSource<Notice.Reply?> Reply)> Take(Peer peer)
+    {
+        var taken = _pending.Where(call => call.Value.Peer.Uid == peer.Uid).Select(call => (call.Key, call.Value.Reply)).ToList();
+        foreach (var (id, _) in taken) _pending.Remove(id);
+        return taken;
+    }
+}

@@ -1,0 +1,131 @@
+using System.Globalization;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.Event;
+
+namespace ActorCluster.SignalR;
+
+/// <summary>Finds the backplanes of the other members, carries their frames in, and tells when a member is gone.</summary>
+/// <remarks>
+/// Of any two backplanes, the later one sees the other's node among the members, asks it, and is not ready before their link is
+/// established. So members without a backplane get nothing but a question now and then, and no role is needed.
+/// </remarks>
+internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithTimers
+{
+    public const string Name = "signalr-backplane";
+
+    private const int AskAgainAfterTicks = 10;
+
+    private readonly Cluster _cluster = Cluster.Get(Context.System);
+    private readonly HashSet<long> _peers = [];
+    private readonly HashSet<long> _withoutBackplane = [];
+    private Dictionary<long, Address> _members = [];
+    private long _ticks;
+    private bool _hasJoined;
+    private bool _isReady;
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    private long Uid => _cluster.SelfUniqueAddress.Uid;
+
+    private IEnumerable<long> Unanswered => _members.Keys.Where(uid => !_peers.Contains(uid) && !_withoutBackplane.Contains(uid));
+
+    protected override void PreStart()
+    {
+        _cluster.Subscribe(Self, typeof(ClusterEvent.IMemberEvent));
+        Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Backplane.TickEvery);
+    }
+
+    protected override void PostStop() => backplane.Stop();
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case Frame frame when frame.To == Uid:
+                Link(frame.From, Sender);
+                backplane.Receive(frame);
+                break;
+            case Tick:
+                backplane.Tick();
+                Ask(++_ticks % AskAgainAfterTicks == 0 ? _members.Keys.Except(_peers) : Unanswered);
+                break;
+            case ActorIdentity { MessageId: string knock, Subject: { } guardian }:
+                Context.ActorSelection(guardian.Path / Name).Tell(new Identify(long.Parse(knock, CultureInfo.InvariantCulture)));
+                break;
+            case ActorIdentity { MessageId: long uid, Subject: var actor } when _members.ContainsKey(uid):
+                if (actor is null) _withoutBackplane.Add(uid);
+                else Link(uid, actor);
+                break;
+            case ClusterEvent.IMemberEvent { Member: var member } when IsGone(member):
+                if (member.UniqueAddress == _cluster.SelfUniqueAddress) Context.Stop(Self);
+                else Forget(member.UniqueAddress.Uid);
+                break;
+            // One gossip gives several events, and this node's own may come before those of members that it must wait for.
+            case ClusterEvent.IMemberEvent:
+                _cluster.SendCurrentClusterState(Self);
+                break;
+            case ClusterEvent.CurrentClusterState state:
+                Update(state);
+                Ask(Unanswered);
+                break;
+        }
+        if (!_isReady) CheckReadiness();
+    }
+
+    private static bool IsGone(Member member) => member.Status is MemberStatus.Down or MemberStatus.Removed;
+
+    private void Update(ClusterEvent.CurrentClusterState state)
+    {
+        var self = state.Members.FirstOrDefault(member => member.UniqueAddress == _cluster.SelfUniqueAddress);
+        _hasJoined = self is { Status: MemberStatus.Up or MemberStatus.WeaklyUp };
+        _members = state.Members.Where(member => member.UniqueAddress.Uid != Uid && !IsGone(member))
+            .ToDictionary(member => (long)member.UniqueAddress.Uid, member => member.Address);
+    }
+
+    private void Forget(long uid)
+    {
+        _members.Remove(uid);
+        _withoutBackplane.Remove(uid);
+        if (_peers.Remove(uid)) backplane.RemovePeer(uid);
+    }
+
+    /// <summary>Akka.Remote itself answers "no such actor" for a node that it cannot reach, so the first question is for one that exists.</summary>
+    private void Ask(IEnumerable<long> members)
+    {
+        foreach (var uid in members)
+            Context.ActorSelection(new RootActorPath(_members[uid]) / "system").Tell(new Identify(uid.ToString(CultureInfo.InvariantCulture)));
+    }
+
+    /// <summary>A node that is no member yet sends again with its next tick.</summary>
+    private void Link(long uid, IActorRef actor)
+    {
+        if (!_members.TryGetValue(uid, out var address) || !_peers.Add(uid)) return;
+        var self = Self;
+        backplane.AddPeer(Uid, uid, address.ToString(), frame => actor.Tell(frame, self));
+    }
+
+    private void CheckReadiness()
+    {
+        var awaited = Unanswered.Concat(_peers.Where(uid => !backplane.IsEstablished(uid))).Where(_members.ContainsKey).ToList();
+        if (!_hasJoined)
+        {
+            backplane.Readiness.Explain("the node has not joined a cluster; check its seed nodes or its discovery");
+        }
+        else if (awaited.Count > 0)
+        {
+            backplane.Readiness.Explain($"it waits for an answer from {string.Join(", ", awaited.Select(uid => _members[uid]))}");
+        }
+        else
+        {
+            _isReady = true;
+            backplane.Readiness.Open();
+            backplane.Node.Log.Ready(_peers.Count);
+        }
+    }
+
+    private sealed class Tick : INoSerializationVerificationNeeded, IDeadLetterSuppression
+    {
+        public static readonly Tick Instance = new();
+    }
+}

@@ -1,0 +1,59 @@
+using Akka;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.DependencyInjection;
+using Akka.Hosting;
+using Microsoft.AspNetCore.SignalR;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace ActorCluster.SignalR;
+
+/// <summary>Scales SignalR out over an Akka.NET cluster. An application makes both calls.</summary>
+public static class ClusterBackplaneExtensions
+{
+    /// <summary>Lets all hubs reach the clients of other nodes, and adds <see cref="IHubDirectory{THub}"/>.</summary>
+    /// <param name="signalR">The result of <c>AddSignalR()</c>.</param>
+    /// <param name="configure">Changes the limits.</param>
+    public static ISignalRServerBuilder AddClusterBackplane(this ISignalRServerBuilder signalR, Action<ClusterBackplaneOptions>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(signalR);
+        var services = signalR.Services;
+        if (configure is not null) services.Configure(configure);
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IValidateOptions<ClusterBackplaneOptions>, OptionsCheck>());
+        // Leases need the real clock, whichever one the application has registered.
+        services.TryAddSingleton(provider => new Backplane(
+            provider.GetRequiredService<IOptions<ClusterBackplaneOptions>>(), provider.GetRequiredService<ILoggerFactory>(), TimeProvider.System));
+        services.AddSingleton(typeof(HubLifetimeManager<>), typeof(ClusterHubLifetimeManager<>));
+        services.TryAddSingleton(typeof(IHubDirectory<>), typeof(HubDirectory<>));
+        services.AddHostedService<StartCheck>();
+        return signalR;
+    }
+
+    /// <summary>Runs the backplane on this node. Members of the cluster that do not make this call are left alone.</summary>
+    /// <param name="akka">The builder inside <c>AddAkka</c>, which also has <c>WithClustering</c> or <c>WithClusterNode</c>.</param>
+    public static AkkaConfigurationBuilder WithClusterBackplane(this AkkaConfigurationBuilder akka)
+    {
+        ArgumentNullException.ThrowIfNull(akka);
+        return akka.AddHocon(FrameSerializer.Hocon, HoconAddMode.Append)
+            .WithActors((system, _, resolver) => Start((ExtendedActorSystem)system, resolver));
+    }
+
+    private static void Start(ExtendedActorSystem system, IDependencyResolver resolver)
+    {
+        var backplane = resolver.GetService<Backplane>()
+            ?? throw new InvalidOperationException("WithClusterBackplane() needs SignalR: call AddSignalR().AddClusterBackplane().");
+        if (system.Provider is not IClusterActorRefProvider)
+            throw new InvalidOperationException("WithClusterBackplane() needs a cluster: call WithClustering or WithClusterNode too.");
+        if (backplane.IsAttached) return;
+        backplane.IsAttached = true;
+        system.SystemActorOf(Props.Create(() => new BackplaneActor(backplane)).WithDeploy(Deploy.Local), BackplaneActor.Name);
+        CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseServiceRequestsDone, BackplaneActor.Name, async () =>
+        {
+            await backplane.LeaveAsync().ConfigureAwait(false);
+            return Done.Instance;
+        });
+    }
+}

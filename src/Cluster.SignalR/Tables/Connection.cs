@@ -1,0 +1,28 @@
+namespace ActorCluster.SignalR;
+
+/// <summary>A row of a <see cref="HubTable"/>.</summary>
+internal sealed class Connection(long hub, string id, string? user, ClientQueue? queue = null)
+{
+    public long Hub { get; } = hub;
+
+    public string Id { get; } = id;
+
+    public string? User { get; } = user;
+
+    /// <summary>Null for a connection of another node.</summary>
+    public ClientQueue? Queue { get; } = queue;
+
+    /// <summary>Null until it joins one.</summary>
+    public HashSet<ConnectionSet>? Groups { get; set; }
+
+    /// <summary>It takes no more messages.</summary>
+    public bool IsClosing { get; set; }
+
+    public HubClient Describe() => new(Id, User);
+}
+
+/// <summary>The connections of a group or of a user on one node.</summary>
+internal sealed class ConnectionSet(string name) : HashSet<Connection>
+{
+    public string Name { get; } = name;
+}

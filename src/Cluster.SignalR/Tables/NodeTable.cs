@@ -1,0 +1,33 @@
+namespace ActorCluster.SignalR;
+
+/// <summary>The connections of one node, for each hub. Not thread-safe.</summary>
+internal sealed class NodeTable(Watchers watchers)
+{
+    private readonly Dictionary<long, HubTable> _hubs = [];
+
+    public int Count => _hubs.Values.Sum(hub => hub.In(group: null).Count);
+
+    public IEnumerable<Connection> All => _hubs.Values.SelectMany(hub => hub.In(group: null));
+
+    public HubTable this[long hub] => _hubs.TryGetValue(hub, out var table) ? table : _hubs[hub] = new HubTable(watchers);
+
+    /// <summary>The notices that fill an empty copy of this table.</summary>
+    public IEnumerable<Notice> Snapshot()
+    {
+        foreach (var connection in All)
+        {
+            yield return new Notice.Connected(connection.Hub, connection.Id, connection.User);
+            foreach (var group in connection.Groups ?? []) yield return new Notice.Grouped(connection.Hub, connection.Id, group.Name, true);
+        }
+    }
+
+    public void Clear()
+    {
+        foreach (var (hub, table) in _hubs)
+        {
+            foreach (var group in watchers.WatchedIn(hub).ToList())
+                foreach (var connection in table.In(group)) watchers.Tell(connection, group, hasJoined: false);
+        }
+        _hubs.Clear();
+    }
+}

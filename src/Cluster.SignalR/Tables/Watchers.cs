@@ -1,0 +1,48 @@
+using System.Threading.Channels;
+
+namespace ActorCluster.SignalR;
+
+/// <summary>Those who watch joins and leaves, each with a bounded queue. Not thread-safe.</summary>
+internal sealed class Watchers
+{
+    public const int BacklogMax = 100_000;
+
+    private readonly Dictionary<(long Hub, string? Group), HashSet<Channel<HubChange>>> _watching = [];
+
+    /// <param name="hub">The hub's key.</param>
+    /// <param name="group">Null for the hub's connections.</param>
+    public Channel<HubChange> Add(long hub, string? group)
+    {
+        var changes = Channel.CreateBounded<HubChange>(BacklogMax);
+        if (!_watching.TryGetValue((hub, group), out var watchers)) _watching[(hub, group)] = watchers = [];
+        watchers.Add(changes);
+        return changes;
+    }
+
+    public void Remove(long hub, string? group, Channel<HubChange> changes)
+    {
+        if (_watching.TryGetValue((hub, group), out var watchers) && watchers.Remove(changes) && watchers.Count == 0)
+            _watching.Remove((hub, group));
+    }
+
+    public IEnumerable<string?> WatchedIn(long hub) => _watching.Keys.Where(key => key.Hub == hub).Select(key => key.Group);
+
+    public void Tell(Connection connection, string? group, bool hasJoined)
+    {
+        if (_watching.Count == 0 || !_watching.TryGetValue((connection.Hub, group), out var watchers)) return;
+        var change = new HubChange(connection.Describe(), hasJoined);
+        foreach (var changes in watchers)
+        {
+            if (changes.Writer.TryWrite(change)) continue;
+            changes.Writer.TryComplete(new IOException($"The watcher is {BacklogMax} changes behind. Start a new watch."));
+            watchers.Remove(changes);
+        }
+        if (watchers.Count == 0) _watching.Remove((connection.Hub, group));
+    }
+
+    public void EndAll(string reason)
+    {
+        foreach (var changes in _watching.Values.SelectMany(watchers => watchers)) changes.Writer.TryComplete(new IOException(reason));
+        _watching.Clear();
+    }
+}

@@ -1,0 +1,35 @@
+namespace ActorCluster.SignalR;
+
+/// <summary>One entry in the stream from one node to another.</summary>
+internal abstract record Notice
+{
+    /// <summary>The sender was ready before it knew of the receiver. If that holds for both, messages between them were lost.</summary>
+    public sealed record Serving : Notice;
+
+    /// <summary>The sender has a new connection.</summary>
+    public sealed record Connected(long Hub, string Connection, string? User) : Notice;
+
+    /// <summary>A connection of the sender has ended, and has left its groups.</summary>
+    public sealed record Disconnected(long Hub, string Connection) : Notice;
+
+    /// <summary>A connection of the sender has joined or left a group.</summary>
+    public sealed record Grouped(long Hub, string Connection, string Group, bool IsMember) : Notice;
+
+    /// <summary>A message for the receiver's clients, once in each hub protocol.</summary>
+    public sealed record Send(Target Target, Payload[] Forms) : Notice;
+
+    /// <summary>Asks the receiver to change the groups of its connection. It replies when the other nodes know.</summary>
+    public sealed record SetGroup(string Call, long Hub, string Connection, string Group, bool IsMember) : Notice;
+
+    /// <summary>Asks the receiver to close its connections. It replies when the other nodes know.</summary>
+    public sealed record Close(string Call, Target Target, string? Reason) : Notice;
+
+    /// <summary>Asks the receiver's client for a result. The call's id is the invocation id in the message.</summary>
+    public sealed record Invoke(string Call, long Hub, string Connection, Payload[] Forms) : Notice;
+
+    /// <summary>The caller of an <see cref="Invoke"/> has stopped waiting.</summary>
+    public sealed record Cancel(string Call) : Notice;
+
+    /// <summary>Ends a call, for an <see cref="Invoke"/> with the client's completion message. Without either, the client is gone.</summary>
+    public sealed record Reply(string Call, Payload? Completion = null, string? Failure = null) : Notice;
+}
