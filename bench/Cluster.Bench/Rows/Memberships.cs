@@ -30,9 +30,10 @@ internal static class Memberships
                 nodes.Add(builder.Build());
                 await nodes[^1].StartAsync().ConfigureAwait(false);
             }
-            await MeasureAsync(nodes, options.Connections, options.Callers).ConfigureAwait(false);
-            var few = await MeasureAsync(nodes, options.Connections, options.Callers).ConfigureAwait(false);
-            var many = await MeasureAsync(nodes, 10 * options.Connections, options.Callers).ConfigureAwait(false);
+            // A hub for each size, so that none finds tables that have grown already.
+            await MeasureAsync<WarmUpHub>(nodes, options.Connections, options.Callers).ConfigureAwait(false);
+            var few = await MeasureAsync<SmallHub>(nodes, options.Connections, options.Callers).ConfigureAwait(false);
+            var many = await MeasureAsync<LargeHub>(nodes, 10 * options.Connections, options.Callers).ConfigureAwait(false);
             return new Figure("backplane-groups", many.JoinSeconds / few.JoinSeconds, "times the time for ten times the connections")
             {
                 More = new Dictionary<string, double>
@@ -54,9 +55,10 @@ internal static class Memberships
         }
     }
 
-    private static async Task<(double JoinSeconds, double LeaveSeconds, long Bytes)> MeasureAsync(List<IHost> nodes, int count, int callers)
+    private static async Task<(double JoinSeconds, double LeaveSeconds, long Bytes)> MeasureAsync<THub>(List<IHost> nodes, int count, int callers)
+        where THub : Hub
     {
-        var managers = nodes.ConvertAll(node => node.Services.GetRequiredService<HubLifetimeManager<Hub>>());
+        var managers = nodes.ConvertAll(node => node.Services.GetRequiredService<HubLifetimeManager<THub>>());
         var protocol = new JsonHubProtocol();
         var connections = Enumerable.Range(0, count).Select(number =>
             new HubConnectionContext(new DefaultConnectionContext($"{number:x22}"), new(), NullLoggerFactory.Instance)
@@ -73,16 +75,17 @@ internal static class Memberships
         }).ConfigureAwait(false);
         var bytes = GC.GetTotalMemory(forceFullCollection: true) - before;
         var leaving = await ForAllAsync(expected: 0, (manager, number) => manager.OnDisconnectedAsync(connections[number])).ConfigureAwait(false);
+        connections.Clear(); // The next measurement continues on this stack.
         return (joining, leaving, bytes);
 
-        async Task<double> ForAllAsync(int expected, Func<HubLifetimeManager<Hub>, int, Task> step)
+        async Task<double> ForAllAsync(int expected, Func<HubLifetimeManager<THub>, int, Task> step)
         {
             var clock = Stopwatch.StartNew();
             await Task.WhenAll(Enumerable.Range(0, callers).Select(async first =>
             {
                 for (var number = first; number < count; number += callers) await step(managers[number % managers.Count], number).ConfigureAwait(false);
             })).ConfigureAwait(false);
-            foreach (var directory in nodes.Select(node => node.Services.GetRequiredService<IHubDirectory<Hub>>()))
+            foreach (var directory in nodes.Select(node => node.Services.GetRequiredService<IHubDirectory<THub>>()))
             {
                 while (await directory.CountConnectionsAsync("all").ConfigureAwait(false) is var listed && listed != expected)
                 {
@@ -93,4 +96,10 @@ internal static class Memberships
             return clock.Elapsed.TotalSeconds;
         }
     }
+
+    private sealed class WarmUpHub : Hub;
+
+    private sealed class SmallHub : Hub;
+
+    private sealed class LargeHub : Hub;
 }
