@@ -8,8 +8,10 @@ internal sealed class BatchDelay(TimeSpan longest)
     private const double BusyRate = 2_000;
 
     private static readonly TimeSpan s_window = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(80);
 
     private TimeSpan _windowFrom;
+    private TimeSpan _lastAt;
     private int _messages;
 
     public TimeSpan Current { get; private set; }
@@ -20,9 +22,12 @@ internal sealed class BatchDelay(TimeSpan longest)
 
     public void CountMessage(TimeSpan now)
     {
+        // A pause ends a burst. The window's average would delay what follows it.
+        var isAfterPause = now - _lastAt > s_pause;
+        _lastAt = now;
         _messages++;
-        if (now - _windowFrom < s_window) return;
-        Current = For(_messages / (now - _windowFrom).TotalSeconds / Environment.ProcessorCount, longest);
+        if (!isAfterPause && now - _windowFrom < s_window) return;
+        Current = isAfterPause ? TimeSpan.Zero : For(_messages / (now - _windowFrom).TotalSeconds / Environment.ProcessorCount, longest);
         _windowFrom = now;
         _messages = 0;
     }

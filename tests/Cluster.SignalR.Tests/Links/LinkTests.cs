@@ -59,6 +59,18 @@ public sealed class LinkTests
     public void Only_a_busy_node_holds_messages_back(double rate, double milliseconds) =>
         Assert.Equal(milliseconds, BatchDelay.For(rate, TimeSpan.FromMilliseconds(40)).TotalMilliseconds);
 
+    [Fact]
+    public void The_first_message_after_a_burst_is_not_held_back()
+    {
+        var delay = new BatchDelay(TimeSpan.FromMilliseconds(40));
+        for (var tick = 0; tick < 1_950_000; tick++) delay.CountMessage(TimeSpan.FromHours(1) + TimeSpan.FromTicks(tick));
+        Assert.Equal(40, delay.Current.TotalMilliseconds);
+
+        delay.CountMessage(TimeSpan.FromHours(1) + TimeSpan.FromMilliseconds(300));
+
+        Assert.Equal(TimeSpan.Zero, delay.Current);
+    }
+
     private static void Carry(End from, End to, TimeSpan now, Random? faults)
     {
         var frames = from.OnTheWay.ToList();
