@@ -24,24 +24,25 @@ internal sealed class TcpRelay : IDisposable
 
     public int Connections => _connections;
 
-    /// <summary>Swallows the next bytes that come, and then resets all connections.</summary>
-    public async Task BreakAsync()
+    /// <summary>Passes nothing on until <see cref="Reset"/>. Completes when it has swallowed bytes.</summary>
+    public Task SwallowAsync()
     {
-        var swallowed = _swallowed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await swallowed.Task.WaitAsync(TimeSpan.FromSeconds(30));
-        Reset();
+        _swallowed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        return _swallowed.Task.WaitAsync(TimeSpan.FromSeconds(30));
+    }
+
+    /// <summary>Resets all connections. New ones work again.</summary>
+    public void Reset()
+    {
+        var open = _sockets.Count;
         _swallowed = null;
+        for (; open > 0 && _sockets.TryDequeue(out var socket); open--) socket.Close(timeout: 0);
     }
 
     public void Dispose()
     {
         _listener.Dispose();
         Reset();
-    }
-
-    private void Reset()
-    {
-        while (_sockets.TryDequeue(out var socket)) socket.Close(timeout: 0);
     }
 
     private async Task AcceptAsync()
@@ -64,10 +65,11 @@ internal sealed class TcpRelay : IDisposable
     private async Task CopyAsync(Socket from, Socket to)
     {
         var buffer = new byte[65_536];
+        var hasHole = false;
         while (await from.ReceiveAsync(buffer) is > 0 and var length)
         {
-            if (_swallowed?.TrySetResult() is not null) return;
-            await to.SendAsync(buffer.AsMemory(0, length));
+            hasHole |= _swallowed?.TrySetResult() is not null;
+            if (!hasHole) await to.SendAsync(buffer.AsMemory(0, length));
         }
     }
 }

@@ -71,9 +71,10 @@ public sealed class StockClusterTests(StockCluster cluster) : IClassFixture<Stoc
             var texts = Enumerable.Range(200 * round, 200).Select(number => $"{number}").ToList();
             await SendAsync(texts[..100]);
             Assert.Equal(texts[..100], await bob.HearAsync(100));
-            var broken = relay.BreakAsync();
+            var swallowed = relay.SwallowAsync();
             await SendAsync(texts[100..]);
-            await broken;
+            await swallowed;
+            relay.Reset();
             Assert.Equal(texts[100..], await bob.HearAsync(100));
         }
 
@@ -88,9 +89,12 @@ public sealed class StockClusterTests(StockCluster cluster) : IClassFixture<Stoc
         var texts = Enumerable.Range(0, 3_000).Select(number => $"{number}").ToList();
 
         await SendAsync(texts[..1_000]);
-        var broken = Task.WhenAll(cluster.Nodes.Take(2).Where(node => node.Link.Connections > 0).Select(node => node.Link.BreakAsync()));
+        // Either node may have dialled the other.
+        var swallowed = Task.WhenAny(cluster[0].Link.SwallowAsync(), cluster[1].Link.SwallowAsync());
         await SendAsync(texts[1_000..2_000]);
-        await broken;
+        await await swallowed;
+        cluster[0].Link.Reset();
+        cluster[1].Link.Reset();
         await SendAsync(texts[2_000..]);
 
         Assert.Equal(texts, await bob.HearAsync(texts.Count));
