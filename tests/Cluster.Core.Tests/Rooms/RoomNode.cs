@@ -75,15 +75,19 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
         return await JoinAsync(store, other, settings ?? new RoomSettings(), config, placement);
     }
 
-    /// <summary>A real node warms up before it serves. On a busy machine, a process's first write takes longer than a call may.</summary>
+    /// <summary>A real node warms up before it serves. On a busy machine, a process's first write or remote call can time out.</summary>
     private static async Task WarmUpAsync()
     {
         using var store = new TestStore();
         var patient = new RoomSettings { AskTimeout = TimeSpan.FromMinutes(2) };
         await using var node = await JoinAsync(store.Address, other: null, patient, config: null, placement: null);
-        await node.Client.JoinAsync("warm-up", "ann");
-        await node.Client.SayAsync("warm-up", "ann", "hello");
-        await new PresenceClient(node.Host).OnlineAsync(["ann"]);
+        await using var second = await JoinAsync(store.Address, node, patient, config: null, placement: null);
+        await Task.WhenAll(Enumerable.Range(0, 10).Select(async number =>
+        {
+            await second.Client.JoinAsync($"warm-up-{number}", "ann");
+            await node.Client.SayAsync($"warm-up-{number}", "ann", "hello");
+            await new PresenceClient(second.Host).OnlineAsync([$"user-{number}"]);
+        }));
     }
 
     private static async Task<RoomNode> JoinAsync(
