@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
+using ActorCluster.Tests.Hosting;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Tests.Membership;
@@ -58,23 +59,27 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
         foreach (var statement in JournalSchema.Statements(Store)) Execute(statement);
         using var enough = new CancellationTokenSource();
         using IStoreWriter one = new SqliteWriter(Store), other = new SqliteWriter(Store);
-        var writing = Task.WhenAll(Enumerable.Range(0, 16).Select(i => WriteAsync(i % 2 == 0 ? one : other, $"room-{i}")));
-        await Task.Delay(200);
+        var written = new long[16];
+        var writing = Task.WhenAll(Enumerable.Range(0, written.Length).Select(i => WriteAsync(i % 2 == 0 ? one : other, i)));
 
-        var slowest = TimeSpan.Zero;
+        // Counted in commits: a slow disk or a busy processor holds up writers and decisions alike.
+        List<long> overtaken = [];
         for (var i = 0; i < 20; i++)
         {
-            var since = Stopwatch.StartNew();
+            var before = Volatile.Read(ref written[0]) + 2;
+            await TestCluster.UntilAsync("the writers are busy", () => Volatile.Read(ref written[0]), count => count >= before);
+            before = Volatile.Read(ref written[0]);
             await ann.Place.CutOffAsync([]);
-            if (since.Elapsed > slowest) slowest = since.Elapsed;
+            overtaken.Add(Volatile.Read(ref written[0]) - before);
         }
         await enough.CancelAsync();
         await writing;
-        Assert.True(slowest < TimeSpan.FromSeconds(0.5), $"One took {slowest}.");
+        Assert.True(overtaken.Average() < 8, $"One room committed so many times during each decision: {string.Join(' ', overtaken)}.");
 
-        async Task WriteAsync(IStoreWriter writer, string room)
+        async Task WriteAsync(IStoreWriter writer, int room)
         {
-            for (var seq = 1; !enough.IsCancellationRequested; seq++) await writer.WriteAsync(new EventsWork(room, [new JournalEntry(seq, 1, "m", new byte[200])], followsOn: true, default));
+            for (; !enough.IsCancellationRequested; written[room]++)
+                await writer.WriteAsync(new EventsWork($"room-{room}", [new JournalEntry(written[room] + 1, 1, "m", new byte[200])], followsOn: true, default));
         }
     }
 
