@@ -38,12 +38,13 @@ const scenarios = {
     }));
     bob.on('WhoIsThere', () => 'bob');
 
+    // SignalR answers the handshake before OnConnectedAsync, and runs calls after it.
+    await assert.rejects(bob.invoke('Knock', 'nobody'));
     for (const text of texts) await ann.invoke('Say', text);
     await all;
 
     assert.deepEqual(heard, texts.map(text => `ann: ${text}`));
     assert.equal(await ann.invoke('Knock', bob.connectionId), 'bob');
-    await assert.rejects(ann.invoke('Knock', 'nobody'));
     await Promise.all([ann.stop(), bob.stop()]);
   },
 

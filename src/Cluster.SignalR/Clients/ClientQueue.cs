@@ -31,6 +31,8 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
     private bool _isFlushDue;
     private bool _isWriting;
 
+    public bool IsAborted => connection.ConnectionAborted.IsCancellationRequested;
+
     public IHubProtocol Protocol => connection.Protocol;
 
     public string ProtocolName { get; } = connection.Protocol.Name;

@@ -117,6 +117,12 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
         return type is not null;
     }
 
+    /// <summary>SignalR may abort a connection on two threads, and then runs <c>OnDisconnectedAsync</c> before the abort's callbacks have ended.</summary>
+    public void RemoveCallerIfAborted()
+    {
+        if (_caller.Value is { Queue.IsAborted: true } ended) Remove(ended);
+    }
+
     private static HashSet<string> SetOf(IReadOnlyList<string> names) => [.. names.OfType<string>()];
 
     private Target GroupOf(string groupName) => new(_hub, TargetKind.Groups, [groupName ?? throw new ArgumentNullException(nameof(groupName))]);

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.SignalR;
 namespace ActorCluster.SignalR;
 
 /// <inheritdoc />
-internal sealed class HubDirectory<THub>(Backplane backplane) : IHubDirectory<THub>
+internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager<THub> manager) : IHubDirectory<THub>
     where THub : Hub
 {
     private readonly long _hub = HubKey<THub>.Value;
@@ -68,6 +68,7 @@ internal sealed class HubDirectory<THub>(Backplane backplane) : IHubDirectory<TH
     private async Task<T> ReadAsync<T>(Func<T> read, CancellationToken cancel)
     {
         await backplane.Readiness.WaitAsync(cancel).ConfigureAwait(false);
+        (manager as ClusterHubLifetimeManager<THub>)?.RemoveCallerIfAborted();
         lock (backplane.Node.Gate) return read();
     }
 

@@ -12,7 +12,10 @@ internal sealed class Readiness(NodeContext node)
     private volatile bool _hasStopped;
     private int _waiting;
 
-    public bool IsReady => _decided.Task.IsCompleted && !_hasStopped;
+    /// <summary>The node has joined, or has stopped.</summary>
+    public bool IsDecided => _decided.Task.IsCompleted;
+
+    public bool IsReady => IsDecided && !_hasStopped;
 
     /// <param name="obstacle">Why the node is not ready, as a clause.</param>
     public void Explain(string obstacle) => _obstacle = obstacle;

@@ -27,6 +27,7 @@ public static class ClusterBackplaneExtensions
         services.TryAddSingleton(provider => new Backplane(
             provider.GetRequiredService<IOptions<ClusterBackplaneOptions>>(), provider.GetRequiredService<ILoggerFactory>(), TimeProvider.System));
         services.AddSingleton(typeof(HubLifetimeManager<>), typeof(ClusterHubLifetimeManager<>));
+        services.AddSingleton(typeof(HubConnectionHandler<>), typeof(JoinedConnectionHandler<>));
         services.TryAddSingleton(typeof(IHubDirectory<>), typeof(HubDirectory<>));
         services.AddHostedService<StartCheck>();
         return signalR;

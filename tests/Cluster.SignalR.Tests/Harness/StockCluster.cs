@@ -46,7 +46,7 @@ public sealed class StockCluster : IAsyncLifetime
 
 internal sealed class StockNode : IAsyncDisposable, IUserIdProvider
 {
-    public StockNode(StockNode? seed, bool hasBackplane)
+    public StockNode(StockNode? seed, bool hasBackplane, bool joins = true)
     {
         var port = FreePort();
         Link = new TcpRelay(port);
@@ -59,7 +59,7 @@ internal sealed class StockNode : IAsyncDisposable, IUserIdProvider
             akka.ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
                 .AddHocon("akka.stdout-loglevel = OFF", HoconAddMode.Prepend)
                 .WithRemoting("127.0.0.1", port, "127.0.0.1", Link.Port)
-                .WithClustering(new ClusterOptions { SeedNodes = [$"akka.tcp://shop@127.0.0.1:{(seed ?? this).Link.Port}"] });
+                .WithClustering(new ClusterOptions { SeedNodes = joins ? [$"akka.tcp://shop@127.0.0.1:{(seed ?? this).Link.Port}"] : [] });
             if (hasBackplane) akka.WithClusterBackplane();
         });
         App = builder.Build();

@@ -92,6 +92,28 @@ public sealed class DirectoryTests
         }
     }
 
+    [Fact]
+    public async Task A_hub_finds_its_own_ended_connection_gone_while_other_callbacks_of_the_abort_still_run()
+    {
+        var node = (await MemoryNet.StartAsync())[0];
+        var eve = new FakeClient("e", "eve", new JsonHubProtocol(), node.Hub);
+        await node.Hub.OnConnectedAsync(eve.Connection);
+        var (aborting, asked) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), new TaskCompletionSource());
+        eve.Connection.ConnectionAborted.Register(() =>
+        {
+            aborting.SetResult();
+            asked.Task.Wait();
+        });
+        Assert.True(await node.Directory.IsOnlineAsync("eve"));
+
+        eve.Connection.Abort();
+        await aborting.Task;
+        var isOnline = await node.Directory.IsOnlineAsync("eve");
+        asked.SetResult();
+
+        Assert.False(isOnline);
+    }
+
     private static async Task<string> DescribeAsync(IHubDirectory<TestHub> directory, string? group) => string.Join("; ",
         string.Join(' ', (await directory.ConnectionsAsync(group)).Select(client => client.ConnectionId).Order()),
         await directory.CountConnectionsAsync(group),

@@ -1,7 +1,9 @@
+using Akka.Actor;
 using Akka.Cluster.Hosting;
 using Akka.Hosting;
 using Akka.Remote.Hosting;
 using Microsoft.AspNetCore.SignalR;
+using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -46,6 +48,23 @@ public sealed class StartTests
 
         Assert.Contains("has not joined a cluster; check its seed nodes", failure.Message);
         await host.StopAsync();
+    }
+
+    [Fact]
+    public async Task A_client_is_not_told_that_it_is_connected_before_its_node_has_joined()
+    {
+        await using var node = new StockNode(seed: null, hasBackplane: true, joins: false);
+        await node.App.StartAsync();
+        await using var client = new HubConnectionBuilder().WithUrl($"http://127.0.0.1:{node.Port}/hub?user=ann").Build();
+        var cluster = Akka.Cluster.Cluster.Get(node.Get<ActorSystem>());
+
+        var starting = client.StartAsync();
+
+        await Assert.ThrowsAsync<TimeoutException>(() => starting.WaitAsync(TimeSpan.FromSeconds(2)));
+        cluster.Join(cluster.SelfAddress);
+        await starting;
+        await client.InvokeAsync("Join", "red");
+        Assert.Equal(["ann"], await node.Get<IHubDirectory<TestHub>>().UsersAsync("red"));
     }
 
     private static IHost Build(string calls, Action<ClusterBackplaneOptions>? options = null)
