@@ -62,7 +62,7 @@ script() { # a script that ends with "N passed, N failed", and its arguments
 benches() { # rows
   local line row
   for row; do
-    line=$(timeout --kill-after=5 180 $bench "$row" --seconds 1 --runs 1 --rooms 20 --nodes 2 --connections 1000 --json 2>"$log" | tail -n 1)
+    line=$(timeout --kill-after=5 180 $bench "$row" --seconds 1 --runs 1 --rooms 20 --nodes 2 --connections 1000 --messages 20000 --json 2>"$log" | tail -n 1)
     if [[ $line == "{\"bench\":\"$row\",\"value\":"[0-9]* ]]; then
       echo "bench $row runs"
       passed=$((passed + 1))

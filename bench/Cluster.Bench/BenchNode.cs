@@ -5,6 +5,7 @@ using ActorCluster.Jobs;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
 using ActorCluster.Storage;
+using ActorCluster.Users;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -28,6 +29,9 @@ internal sealed class BenchNode : IAsyncDisposable
 
     /// <inheritdoc cref="Rooms" />
     public IJobs Jobs => _host.Services.GetRequiredService<IJobs>();
+
+    /// <inheritdoc cref="Rooms" />
+    public IUserData Users => _host.Services.GetRequiredService<IUserData>();
 
     public StoreAddress Store => _host.Services.GetRequiredService<NodeState>().Store;
 

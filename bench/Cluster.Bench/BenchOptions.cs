@@ -18,13 +18,20 @@ namespace ActorCluster.Bench;
 internal sealed record BenchOptions(string Name, int Rooms, int Callers, double Seconds, int Runs, int Nodes, int Kill, bool Peer, bool Postgres, string? Input, bool Json)
 {
     public const string Usage = "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] " +
-        "[--runs R=5] [--nodes 3] [--kill K] [--shape small|medium] [--connections N=100000] [--peer] [--postgres] [--input FILE] [--json]";
+        "[--runs R=5] [--nodes 3] [--kill K] [--shape small|medium] [--connections N=100000] " +
+        "[--messages N] [--no-index] [--peer] [--postgres] [--input FILE] [--json]";
 
     /// <summary>The rooms of a row that has WebSocket clients.</summary>
     public Shape Shape { get; init; } = Shape.Medium;
 
     /// <summary>The smaller size of <c>backplane-groups</c>.</summary>
     public int Connections { get; init; } = 100_000;
+
+    /// <summary>The size of the history in <c>search</c> and <c>erasure</c>; null for their own.</summary>
+    public int? Messages { get; init; }
+
+    /// <summary>For the nodes of the rows <c>persist-*</c>.</summary>
+    public string[] Settings { get; init; } = [];
 
     /// <summary>The runtime compiles hot code anew for about 15 s; short runs do without that.</summary>
     public double WarmUpSeconds => Math.Min(15, 2 * Seconds * Seconds);
@@ -44,6 +51,8 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
                 "--postgres" => options with { Postgres = true },
                 "--shape" => options with { Shape = Shape.Named(Value()) },
                 "--connections" => options with { Connections = Number(argument, Value(), 10, 1_000_000) },
+                "--messages" => options with { Messages = Number(argument, Value(), 10_000, 100_000_000) },
+                "--no-index" => options with { Settings = ["--Cluster:Search:Index=false"] },
                 "--peer" => options with { Peer = true },
                 "--input" => options with { Input = Value() is var file && File.Exists(file) ? file : throw new ArgumentException($"There is no file '{file}'.") },
                 "--rooms" => options with { Rooms = Number(argument, Value(), 1, 1_000_000) },

@@ -33,6 +33,8 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["nodes"] = Scale.NodesAsync,
     ["rooms"] = Scale.RoomsAsync,
     ["expiry"] = Expiries.RunAsync,
+    ["search"] = Searches.RunAsync,
+    ["erasure"] = Erasures.RunAsync,
 };
 
 switch (args)

@@ -16,6 +16,8 @@ internal sealed class NodeCall(ParseResult given)
     private static readonly Option<string> SecretFile = new("--secret-file") { Description = "Holds the cluster's secret; else Cluster__Secret, or data/secret.", Recursive = true };
     private static readonly Option<string> Cluster = new("--cluster") { Description = "Id of the cluster that is meant; else the node is asked.", Recursive = true };
 
+    private const int AnswerBytesMax = 32 << 20;
+
     private static readonly TimeSpan AnswersWithin = TimeSpan.FromSeconds(30);
 
     /// <summary>The node waits for a hook, which may be given ten minutes.</summary>
@@ -24,7 +26,6 @@ internal sealed class NodeCall(ParseResult given)
     private static readonly HttpClient Http = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false, ConnectTimeout = TimeSpan.FromSeconds(5) })
     {
         Timeout = Timeout.InfiniteTimeSpan,
-        MaxResponseContentBufferSize = 32 << 20,
     };
 
     public static Command WithOptions(Command verb)
@@ -55,6 +56,29 @@ internal sealed class NodeCall(ParseResult given)
         return $"{outcome["done"]}" == "true" ? 0 : 1;
     }
 
+    /// <summary>Saves an answer of any size as a new file. A failure leaves no file.</summary>
+    public async Task DownloadAsync(string path, string file)
+    {
+        if (Path.Exists(file)) throw new RefusalException($"{file} exists. Name a new file.");
+        await SendAsync(HttpMethod.Get, path, await TokenAsync().ConfigureAwait(false), save: async content =>
+        {
+            var isMade = false;
+            try
+            {
+                var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+                if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+                await using var target = new FileStream(file, options);
+                isMade = true;
+                await content.CopyToAsync(target).ConfigureAwait(false);
+            }
+            catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException or HttpRequestException)
+            {
+                if (isMade) File.Delete(file);
+                throw new RefusalException($"{file} could not be written: {cause.GetBaseException().Message}");
+            }
+        }).ConfigureAwait(false);
+    }
+
     private async Task<string> TokenAsync()
     {
         var tokens = new ToolToken(CommaList.Split(Secret()) is { IsEmpty: false } secrets ? secrets : throw new RefusalException("the secret is empty."));
@@ -71,7 +95,7 @@ internal sealed class NodeCall(ParseResult given)
         return File.Exists(usual) ? ForeignFile.Read(usual).Text : throw new RefusalException("the cluster's secret is needed for a token: set Cluster__Secret, or give --secret-file FILE.");
     }
 
-    private async Task<JsonObject> SendAsync(HttpMethod method, string path, string? token, JsonObject? body = null)
+    private async Task<JsonObject> SendAsync(HttpMethod method, string path, string? token, JsonObject? body = null, Func<HttpContent, Task>? save = null)
     {
         var typed = (Named(given) ?? "localhost:8080").Trim();
         if (!Uri.TryCreate(typed.Contains("://", StringComparison.Ordinal) ? typed : $"http://{typed}", UriKind.Absolute, out var url) || url is not { Scheme: "http" or "https", UserInfo: "" })
@@ -83,9 +107,16 @@ internal sealed class NodeCall(ParseResult given)
         using var limit = new CancellationTokenSource(path == "switch" ? SwitchesWithin : AnswersWithin);
         try
         {
-            using var answer = await Http.SendAsync(request, limit.Token).ConfigureAwait(false);
+            using var answer = await Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, limit.Token).ConfigureAwait(false);
+            if (save is not null && answer is { StatusCode: HttpStatusCode.OK, Content.Headers.ContentType.MediaType: "application/zip" })
+            {
+                await save(answer.Content).ConfigureAwait(false);
+                return [];
+            }
+
+            await answer.Content.LoadIntoBufferAsync(AnswerBytesMax, limit.Token).ConfigureAwait(false);
             var said = Parse(await answer.Content.ReadAsByteArrayAsync().ConfigureAwait(false));
-            if (said is not null && answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.Conflict) return said;
+            if (said is not null && save is null && answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.Conflict) return said;
             throw new RefusalException($"{said?["reason"] ?? $"{node} answers {(int)answer.StatusCode}, and not as a node does. Its program must call MapClusterCentre."}");
         }
         catch (Exception cause) when (cause is HttpRequestException or OperationCanceledException)

@@ -89,6 +89,15 @@ public sealed class ClientConference
         return (ConferenceState)answer.Found!;
     }
 
+    /// <summary>Moves the start, as a host; null opens it at once.</summary>
+    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotHost"/>.</exception>
+    public async Task<long> RescheduleAsync(DateTimeOffset? starts, CancellationToken cancel = default) =>
+        (await _client.RunAsync(CommandKind.Reschedule, _room, new() { Plan = new ConferencePlan { Starts = starts } }, cancel).ConfigureAwait(false)).Seq;
+
+    /// <summary>Deletes a message of its chat: the user's own, or as a host any.</summary>
+    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NoSuchMessage"/>.</exception>
+    public Task<long> DeleteAsync(long seq, CancellationToken cancel = default) => _client.DeleteAsync(_room, seq, cancel);
+
     internal void Raise(RoomItems items) => ItemsReceived?.Invoke(items with { Room = Name });
 
     internal void Raise(RoomEnded ended) => Ended?.Invoke(ended with { Room = Name });

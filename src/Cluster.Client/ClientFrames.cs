@@ -64,6 +64,10 @@ internal static class ClientFrames
         WriteOptional(json, "type"u8, fields.Type);
         WriteData(json, fields.Data);
         WriteOptional(json, "accessToken"u8, fields.AccessToken);
+        WriteOptional(json, "author"u8, fields.Author);
+        WriteNumber(json, "since"u8, MsOf(fields.Since));
+        WriteNumber(json, "until"u8, MsOf(fields.Until));
+        if (fields.Invited) json.WriteBoolean("invited"u8, true);
         if (fields.Plan is not { } plan) return;
         WriteNumber(json, "starts"u8, plan.Starts?.ToUnixTimeMilliseconds());
         if (plan.Expected != 0) json.WriteNumber("expected"u8, plan.Expected);
@@ -172,8 +176,14 @@ internal static class ClientFrames
         CommandKind.Info => "info"u8,
         CommandKind.Users => "users"u8,
         CommandKind.Renew => "renew"u8,
+        CommandKind.Block => "block"u8,
+        CommandKind.Blocked => "blocked"u8,
+        CommandKind.Directory => "directory"u8,
+        CommandKind.Reschedule => "reschedule"u8,
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, null),
     };
+
+    private static long? MsOf(DateTimeOffset? time) => time is { } given ? Math.Max(0, given.ToUnixTimeMilliseconds()) : null;
 
     private static int Put(Span<byte> head, int at, ReadOnlySpan<byte> bytes)
     {

@@ -207,6 +207,12 @@ public sealed partial class ClusterClient
     public Task<long> PinMessageAsync(string room, long seq, CancellationToken cancel = default) =>
         SeqAsync(CommandKind.Pin, room, new() { Seq = From(1, seq) }, cancel);
 
+    /// <summary>Keeps another user from writing to this one directly and from inviting them, or ends that.</summary>
+    /// <returns>The sequence number of the change in their conversation, or 0 if nothing changed.</returns>
+    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.UnknownUser"/>.</exception>
+    public Task<long> BlockAsync(string user, bool isOff = false, CancellationToken cancel = default) =>
+        SeqAsync(CommandKind.Block, RoomAddress.Direct(user), new() { Off = isOff }, cancel);
+
     /// <summary>Unpins a message.</summary>
     /// <inheritdoc cref="PinMessageAsync" path="/*[not(self::summary)]" />
     public Task<long> UnpinMessageAsync(string room, long seq, CancellationToken cancel = default) =>

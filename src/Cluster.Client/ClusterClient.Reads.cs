@@ -22,8 +22,8 @@ public sealed partial class ClusterClient
         FindAsync<HistoryPage>(CommandKind.History, Named(room), new() { Before = From(0, before), Limit = Limited(limit) }, cancel);
 
     /// <summary>Searches messages by text and returns the newest first.</summary>
-    /// <param name="text">1 to 100 characters; their case does not count.</param>
-    /// <param name="room">A room of which the user is a member; null searches the newest messages of all their rooms.</param>
+    /// <param name="text">1 to 100 characters, as in <see cref="MessageSearch.Text"/>.</param>
+    /// <param name="room">A room of which the user is a member; null searches all their rooms.</param>
     /// <param name="before">Goes on where <see cref="SearchPage.Before"/> says; 0 begins with the newest.</param>
     /// <param name="limit">1 to 100.</param>
     /// <param name="cancel">Stops only the wait.</param>
@@ -33,6 +33,43 @@ public sealed partial class ClusterClient
         ArgumentException.ThrowIfNullOrEmpty(text);
         return FindAsync<SearchPage>(CommandKind.Search, room is null ? "" : Named(room), new() { Text = text, Before = before > 0 ? before : null, Limit = limit }, cancel);
     }
+
+    /// <summary>Searches messages with filters, or reads a thread. The newest come first.</summary>
+    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
+    public Task<SearchPage> FindMessagesAsync(MessageSearch search, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(search);
+        var fields = new CommandFields
+        {
+            Text = search.Text,
+            Author = search.Author,
+            Reply = search.ReplyTo > 0 ? search.ReplyTo : null,
+            Since = search.Since,
+            Until = search.Until,
+            Before = search.Before > 0 ? search.Before : null,
+            Limit = search.Limit,
+        };
+        return FindAsync<SearchPage>(CommandKind.Search, search.Room is null ? "" : Named(search.Room), fields, cancel);
+    }
+
+    /// <summary>Lists the public rooms that the user may join.</summary>
+    /// <param name="text">Looked for in name, title and topic; empty for all.</param>
+    /// <param name="behind">The <see cref="DirectoryPage.Behind"/> of the previous page; null for the first.</param>
+    /// <param name="limit">1 to 100.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <exception cref="CommandRefusedException"><see cref="ErrorCodes.NotAllowed"/> if the server does not list its rooms.</exception>
+    public Task<DirectoryPage> DirectoryAsync(string text = "", string? behind = null, int limit = 50, CancellationToken cancel = default) =>
+        FindAsync<DirectoryPage>(CommandKind.Directory, "", new() { Text = text, Behind = behind, Limit = limit }, cancel);
+
+    /// <summary>Returns the users whom this user has blocked.</summary>
+    /// <param name="cancel">Stops only the wait.</param>
+    public Task<IReadOnlyList<string>> BlockedAsync(CancellationToken cancel = default) =>
+        FindAsync<IReadOnlyList<string>>(CommandKind.Blocked, "", default, cancel);
+
+    /// <summary>Returns the users who are invited to a room, sorted by name.</summary>
+    /// <inheritdoc cref="MembersAsync" path="/*[not(self::summary)]" />
+    public Task<IReadOnlyList<RoomMember>> InvitedAsync(string room, string? behind = null, int limit = ListMax, CancellationToken cancel = default) =>
+        FindAsync<IReadOnlyList<RoomMember>>(CommandKind.Members, Named(room), new() { Behind = behind, Limit = Limited(limit), Invited = true }, cancel);
 
     /// <summary>Reads the pinned messages of a room, the newest message first.</summary>
     /// <param name="room">A room that the user is a member of.</param>
@@ -55,8 +92,13 @@ public sealed partial class ClusterClient
     /// Returns the rooms that the user has joined or is invited to. <see cref="RoomsChanged"/> signals when to ask again.
     /// </summary>
     /// <param name="cancel">Stops only the wait.</param>
-    public Task<IReadOnlyList<OwnRoom>> RoomsAsync(CancellationToken cancel = default) =>
-        FindAsync<IReadOnlyList<OwnRoom>>(CommandKind.Rooms, "", default, cancel);
+    public async Task<IReadOnlyList<OwnRoom>> RoomsAsync(CancellationToken cancel = default) => (await RoomsPageAsync(0, cancel).ConfigureAwait(false)).Rooms;
+
+    /// <summary>Works like <see cref="RoomsAsync"/>, which returns the first 1,000, and says whether there are more.</summary>
+    /// <param name="after">The <see cref="OwnRoomsPage.After"/> of the previous page; 0 for the first.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    public Task<OwnRoomsPage> RoomsPageAsync(long after = 0, CancellationToken cancel = default) =>
+        FindAsync<OwnRoomsPage>(CommandKind.Rooms, "", new() { After = after > 0 ? after : null }, cancel);
 
     /// <summary>Asks who is connected to any node.</summary>
     /// <param name="users">1 to 500 names.</param>

@@ -29,4 +29,8 @@ internal readonly record struct CommandFields
     public string? Type { get; init; }
     public JsonElement? Data { get; init; }
     public string? AccessToken { get; init; }
+    public string? Author { get; init; }
+    public DateTimeOffset? Since { get; init; }
+    public DateTimeOffset? Until { get; init; }
+    public bool Invited { get; init; }
 }

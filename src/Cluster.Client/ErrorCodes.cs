@@ -164,6 +164,12 @@ public static class ErrorCodes
     /// </summary>
     public const string TooManyWaiting = "TooManyWaiting";
 
+    /// <summary>The other user has blocked this one.</summary>
+    public const string Blocked = "Blocked";
+
+    /// <summary>The user has joined the conference on another device, which ends it on this one.</summary>
+    public const string OtherDevice = "OtherDevice";
+
     /// <summary>The client's own: an event handler threw, which ended the client.</summary>
     public const string HandlerFailed = "HandlerFailed";
 

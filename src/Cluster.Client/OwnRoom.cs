@@ -25,8 +25,11 @@ public sealed record OwnRoom(string Room)
     /// <summary>The sequence number up to which the user has read (<see cref="ClusterClient.MarkReadAsync"/>).</summary>
     public long Read { get; init; }
 
-    /// <summary>The number of messages after <see cref="Read"/>.</summary>
+    /// <summary>The number of messages after <see cref="Read"/>, without the user's own and deleted ones.</summary>
     public int Unread { get; init; }
+
+    /// <summary>How many of the newest unread messages mention the user.</summary>
+    public int Mentions { get; init; }
 
     /// <summary>When something last happened in it, in the server's clock; null where that is not told.</summary>
     public DateTimeOffset? At { get; init; }
@@ -36,3 +39,8 @@ public sealed record OwnRoom(string Room)
 /// <param name="User">The user's name.</param>
 /// <param name="Role"><c>owner</c>, <c>moderator</c>, <c>member</c> or <c>guest</c>; empty where there are none.</param>
 public sealed record RoomMember(string User, string Role);
+
+/// <summary>A page of the user's rooms. Memberships fill the pages before invitations.</summary>
+/// <param name="Rooms">Up to 1,000, the most recently active first.</param>
+/// <param name="After">Continues with the next page; 0 if this is the last.</param>
+public sealed record OwnRoomsPage(IReadOnlyList<OwnRoom> Rooms, long After);

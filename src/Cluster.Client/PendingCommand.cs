@@ -13,6 +13,8 @@ internal enum CommandKind
     Unpin,
     Do,
     SetData,
+    Block,
+    Reschedule,
     Schedule,
 
     // Those above take effect once and in order, those below are simply asked again.
@@ -33,6 +35,8 @@ internal enum CommandKind
     Info,
     Users,
     Renew,
+    Directory,
+    Blocked,
 
     /// <summary>The session's own history question, which fills a gap. It ends with the connection: the next hello asks the same.</summary>
     Fill,

@@ -54,6 +54,9 @@ public enum RoomItemKind
 
     /// <summary>The room's type and data are <see cref="RoomItem.Type"/> and <see cref="RoomItem.Data"/> from now on.</summary>
     Data,
+
+    /// <summary>The user blocked the other user of the conversation, or with <see cref="RoomItem.IsTakenBack"/> ended that.</summary>
+    Blocked,
 }
 
 /// <summary>One item of a room's stream. It covers the sequences <paramref name="From"/> to <paramref name="Seq"/>.</summary>

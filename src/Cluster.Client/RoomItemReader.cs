@@ -123,5 +123,6 @@ internal static class RoomItemReader
         : json.ValueTextEquals("reacted"u8) ? RoomItemKind.Reacted
         : json.ValueTextEquals("pinned"u8) ? RoomItemKind.Pinned
         : json.ValueTextEquals("data"u8) ? RoomItemKind.Data
+        : json.ValueTextEquals("blocked"u8) ? RoomItemKind.Blocked
         : RoomItemKind.Unknown;
 }

@@ -19,6 +19,10 @@ internal sealed class ServerFrame
     private ConferenceState? _state;
     private List<string>? _unknown;
     private List<UserDescription>? _profiles;
+    private List<ListedRoom>? _listed;
+    private IReadOnlyList<string>? _blocked;
+    private string? _behind;
+    private bool _isPartial;
     private string _title = "";
     private string _topic = "";
     private string _type = "";
@@ -69,10 +73,12 @@ internal sealed class ServerFrame
     {
         CommandKind.Join => new Joined(Seq, Members) { Head = Head > 0 ? Head : Seq, After = After ?? Seq },
         CommandKind.History => new HistoryPage(TakeItems(), Head, Stale) { Begins = Begins },
-        CommandKind.Search or CommandKind.Pinned => new SearchPage(_found ?? [], Before),
+        CommandKind.Search or CommandKind.Pinned => new SearchPage(_found ?? [], Before) { IsPartial = _isPartial },
+        CommandKind.Directory => new DirectoryPage(_listed ?? [], _behind),
+        CommandKind.Blocked => _blocked ?? [],
         CommandKind.Members => _people ?? [],
         CommandKind.Attach or CommandKind.File => Url,
-        CommandKind.Rooms => _rooms ?? [],
+        CommandKind.Rooms => new OwnRoomsPage(_rooms ?? [], After ?? 0),
         CommandKind.Presence => new PresenceReport(_online ?? [], _unknown ?? []),
         CommandKind.Watch => _unknown ?? [],
         CommandKind.Users => _profiles ?? [],
@@ -125,6 +131,10 @@ internal sealed class ServerFrame
         _data = null;
         _unknown = null;
         _profiles = null;
+        _listed = null;
+        _blocked = null;
+        _behind = null;
+        _isPartial = false;
         (_online, _people, _rooms, _found, _state) = (null, null, null, null, null);
         Id = Seq = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
         AfterMs = SpreadMs = -1;
@@ -170,6 +180,10 @@ internal sealed class ServerFrame
         else if (Is(ref json, "expiresInMs"u8)) ExpiresIn = TimeSpan.FromMilliseconds(Math.Clamp(json.GetDouble(), 0, ExpiryMaxMs));
         else if (Is(ref json, "unknown"u8)) _unknown = RoomItemReader.ReadTexts(ref json);
         else if (Is(ref json, "profiles"u8)) ReadProfiles(ref json);
+        else if (Is(ref json, "partial"u8)) _isPartial = json.GetBoolean();
+        else if (Is(ref json, "listed"u8)) _listed = ListedRoom.ReadAll(ref json);
+        else if (Is(ref json, "behind"u8)) _behind = json.GetString();
+        else if (Is(ref json, "blocked"u8)) _blocked = RoomItemReader.ReadTexts(ref json);
         else if (Is(ref json, "title"u8)) _title = json.GetString() ?? "";
         else if (Is(ref json, "topic"u8)) _topic = json.GetString() ?? "";
         else if (Is(ref json, "type"u8)) _type = json.GetString() ?? "";
@@ -218,6 +232,7 @@ internal sealed class ServerFrame
                 else if (Is(ref json, "since"u8)) room = room with { Since = json.GetInt64() };
                 else if (Is(ref json, "head"u8)) room = room with { Head = json.GetInt64() };
                 else if (Is(ref json, "read"u8)) room = room with { Read = json.GetInt64() };
+                else if (Is(ref json, "mentions"u8)) room = room with { Mentions = json.GetInt32() };
                 else if (Is(ref json, "unread"u8)) room = room with { Unread = json.GetInt32() };
                 else if (Is(ref json, "at"u8)) room = room with { At = RoomItemReader.TimeOf(json.GetInt64()) };
                 else json.Skip();

@@ -40,6 +40,7 @@ static WebApplication Build(string[] args)
     var data = builder.Configuration["Cluster:Data"]?.Trim() ?? "data";
     if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Secret")) builder.Configuration["Cluster:Secret"] = SampleSecret.In(data);
     builder.Services.AddClusterGateway();
+    builder.Services.Configure<ClusterGatewayOptions>(gateway => gateway.ListsPublicRooms = true);
     builder.Services.AddSignIn(builder.Configuration);
     builder.Services.AddOperators();
     if (builder.Configuration[SampleTelemetry.Endpoint] is { Length: > 0 }) builder.Services.AddOtlp(builder.Configuration["Cluster:Node:Name"] ?? Environment.MachineName);

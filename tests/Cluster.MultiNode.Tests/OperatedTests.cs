@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.IO.Compression;
 using System.Net;
 using System.Text;
 using ActorCluster.Admin;
@@ -66,6 +67,11 @@ public sealed class OperatedTests : IAsyncDisposable
         await SaysAsync("is no setting", "settings", "set", "Secret", SampleCluster.Secret);
         await SaysAsync("conferences: none", "conferences");
         await SaysAsync("drain 127.0.0.1 within 00:10:00", "audit");
+        await SaysAsync("ann.zip", "user", "export", "ann", _cluster.Folder.At("ann.zip"));
+        using (var export = ZipFile.OpenRead(_cluster.Folder.At("ann.zip"))) Assert.Equal(["profile.json", "messages.json"], export.Entries.Select(entry => entry.Name));
+        await SaysAsync("Add --yes", "user", "erase", "ann");
+        await SaysAsync("User ann is erased", "user", "erase", "ann", "--yes");
+        await SaysAsync("Done", "user", "erasures");
         await SaysAsync("bundle.json", "bundle", _cluster.Folder.At("bundle.json"));
     }
 

@@ -27,11 +27,12 @@ internal static class Persist
 
     private static async Task<Figure> RunAsync(string name, BenchOptions options, TempFolder folder, string? postgres, int peers)
     {
-        await using var node = await BenchNode.StartAsync("node1", folder.Path, postgres).ConfigureAwait(false);
+        await using var node = await BenchNode.StartAsync("node1", folder.Path, postgres, options.Settings).ConfigureAwait(false);
         var others = new List<PeerProcess>();
         try
         {
-            for (var i = 0; i < peers; i++) others.Add(await PeerProcess.StartAsync(string.Create(CultureInfo.InvariantCulture, $"node{i + 2}"), folder.Path).ConfigureAwait(false));
+            for (var i = 0; i < peers; i++)
+                others.Add(await PeerProcess.StartAsync(string.Create(CultureInfo.InvariantCulture, $"node{i + 2}"), folder.Path, settings: options.Settings).ConfigureAwait(false));
             using var raw = new RawJournal(
                 postgres is null ? new StoreAddress(false, $"Data Source={Path.Combine(folder.Path, "raw.db")}", "") : new StoreAddress(true, postgres, "raw"), options.Rooms, new byte[TextCharacters + 50]);
             return await MeasureAsync(name, options, node.Rooms, [.. others.Select(o => o.Id)], raw).ConfigureAwait(false);

@@ -23,6 +23,7 @@ internal static class NodeVerbs
             "move", "Moves a room with its shard, or a conference. With --from STORE --to STORE: a database of the classic engine.",
             Word("room", isNeeded: false), Flag("--shard", "In place of a room."), Flag("--conference", "In place of a room."), To()),
         Jobs(),
+        UserVerb.Make(View("erasures", "Shows the newest erasures, and how far they are.", Limit())),
         Bundle(),
     }.Select(NodeCall.WithOptions);
 

@@ -14,7 +14,7 @@ using Deed = (string What, System.Func<System.Threading.Tasks.Task<ActorCluster.
 namespace ActorCluster.Admin;
 
 /// <summary>What operators can do, by name.</summary>
-internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, IControllers controllers, IJobs jobs, IMediaRooms places)
+internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, IControllers controllers, IJobs jobs, IMediaRooms places, UserDataClient users)
 {
     private const int MoveTries = 25, CancelledAtOnce = 2_000;
 
@@ -38,9 +38,10 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
         "submit" => Submit(asked.Needed("kind"), asked.Values.GetValueOrDefault("input") ?? "", asked["id"].Length > 0 ? asked.Id("id") : Guid.CreateVersion7()),
         "cancel" when asked["id"].Length == 0 && asked["kind"] is { Length: > 0 } kind => ($"cancel jobs {kind}", () => CancelAllAsync(kind.ToLowerInvariant())),
         "cancel" => Change(action, asked.Id("id"), jobs.CancelAsync),
+        "erase" => users.Erase(asked.Needed("user")),
         "retry" => Change(action, asked.Id("id"), jobs.RetryAsync),
         _ => throw new ArgumentException(
-            $"There is no action '{action}'; there are drain, undrain, forget, mode, settings, switch, move, submit, cancel and retry."),
+            $"There is no action '{action}'; there are drain, undrain, forget, mode, settings, switch, move, submit, cancel, retry and erase."),
     };
 
     public static string WordsFor(IEnumerable<KeyValuePair<string, string?>> changes) => string.Join(", ", changes.Select(c => c.Value is null ? $"reset {c.Key}" : $"set {c.Key}={c.Value}"));

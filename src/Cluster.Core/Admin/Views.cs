@@ -3,6 +3,7 @@ using ActorCluster.Events;
 using ActorCluster.Jobs;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
+using ActorCluster.UserData;
 
 namespace ActorCluster.Admin;
 
@@ -23,7 +24,26 @@ internal sealed class Views(NodeState node, AdminSources sources, StoreSession d
         "events" => await EventsAsync(new EventTable(node.Store, db)).ConfigureAwait(false),
         "settings" => Shown.Settings(await new SettingTable(node.Store, db).ReadAsync().ConfigureAwait(false)),
         "audit" => new() { ["audit"] = await new AuditTable(node.Store, db).NewestAsync(_most).ConfigureAwait(false) },
-        _ => throw new ArgumentException($"There is no view '{view}'; there are overview, nodes, rooms, conferences, jobs, events, settings, audit and bundle."),
+        "erasures" => await ErasuresAsync(new ErasureTable(node.Store)).ConfigureAwait(false),
+        _ => throw new ArgumentException(
+            $"There is no view '{view}'; there are overview, nodes, rooms, conferences, jobs, events, settings, audit, erasures and bundle."),
+    };
+
+    private async Task<JsonObject> ErasuresAsync(ErasureTable table) => new()
+    {
+        ["erasures"] = Shown.Table(
+            asked["user"].Length == 0 ? await table.NewestAsync(db, _most).ConfigureAwait(false)
+                : await table.FindAsync(db, asked["user"]).ConfigureAwait(false) is { } one ? [one]
+                : [],
+            erasure => new()
+            {
+                ["at"] = Shown.Time(erasure.RequestedAt),
+                ["user"] = erasure.User,
+                ["state"] = erasure.IsDone ? "Done" : "Running",
+                ["progress"] = Math.Round(erasure.Progress, 2),
+                ["messages"] = erasure.Messages,
+                ["remains"] = erasure.Remains,
+            }),
     };
 
     private async Task<JsonObject> EventsAsync(EventTable events) => new()

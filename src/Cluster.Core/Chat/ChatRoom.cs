@@ -29,13 +29,18 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private readonly RoomKind _kind = RoomKey.KindOf(key);
     private readonly Dictionary<string, RoomMember> _members = new(StringComparer.Ordinal);
     private readonly HashSet<string> _banned = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _invited = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _blockers = new(StringComparer.Ordinal);
+
+    /// <summary>Each with who invited them.</summary>
+    private readonly Dictionary<string, string> _invited = new(StringComparer.Ordinal);
     private PinnedMessages _pinned = PinnedMessages.None;
     private string? _createdBy;
     private bool _isOwned;
     private bool _isClosed;
 
     int IRoomRules.Members => _members.Count;
+
+    private Succession Succession => field ??= new(_members);
 
     public long JoinedSeq(string user) => _members.GetValueOrDefault(user)?.Since ?? 0;
 
@@ -52,12 +57,15 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     {
         CreateCommand { Title.Length: > TitleCharactersMax } or CreateCommand { Topic.Length: > TopicCharactersMax } => RoomRefusal.TextTooLong,
         SayCommand { Text.Length: > TextCharactersMax } or EditCommand { Text.Length: > TextCharactersMax } => RoomRefusal.TextTooLong,
+        BlockCommand block => Block(block),
+        _ when _blockers.Count > 0 && IsBlocked(command) => RoomRefusal.Blocked,
         CreateCommand or JoinCommand when _createdBy is null => Make(command),
         CreateCommand => RoomRefusal.RoomExists,
         JoinCommand join => Join(join),
         LeaveCommand leave => Leave(leave.User),
         ManageCommand manage when manage.IsAdmin && _createdBy is not null => Manage(manage, RoomRole.Owner),
         DeleteCommand delete when delete.IsAdmin && _createdBy is not null => Change(delete, new RoomMember(delete.User, 0, RoomRole.Owner)),
+        ReactCommand { IsAdmin: true, IsOff: true } react when _createdBy is not null => Change(react, new RoomMember(react.User, 0, RoomRole.Owner)),
         SayCommand { IsSystem: true } say when _createdBy is not null => _isClosed ? RoomRefusal.Closed : say.ToEvent(),
         SetDataCommand set when _createdBy is not null && MaySetData(set) => new DataSetEvent(set.User, set.Type, set.Data),
         _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,
@@ -80,9 +88,13 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 return _kind == RoomKind.Direct ? [.. RoomKey.PeopleOf(key).Select(user => Set(user, seq, RoomRole.Member))] : [Set(created.User, seq, created.IsOwned ? RoomRole.Owner : RoomRole.Member)];
             case JoinedEvent(var user):
                 _invited.Remove(user);
+                Succession.Joins(user);
                 return [Set(user, seq, _isOwned && _members.Count == 0 ? RoomRole.Owner : RoomRole.Member)];
             case LeftEvent(var user):
-                return Remove(user);
+                return Remove(user, isOwnWish: true);
+            case BlockedEvent(var user, var isOff):
+                _ = isOff ? _blockers.Remove(user) : _blockers.Add(user);
+                return [];
             case ManagedEvent managed:
                 return Apply(managed);
             default:
@@ -94,7 +106,11 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     public RoomSnapshot Save(IReadOnlyList<ClientCommands> clients) => new(_createdBy, [.. _members.Values.OrderBy(m => m.Since)], clients)
     {
         State = _pinned.Seqs.IsEmpty ? null : _pinned,
-        Charter = new RoomCharter(_isOwned, _isClosed, [.. _banned.Order(StringComparer.Ordinal)], [.. _invited.Order(StringComparer.Ordinal)]),
+        Charter = Succession.SaveIn(new(_isOwned, _isClosed, [.. _banned.Order(StringComparer.Ordinal)], [.. _invited.Keys.Order(StringComparer.Ordinal)])
+        {
+            InvitedBy = [.. _invited.OrderBy(invited => invited.Key, StringComparer.Ordinal).Select(invited => invited.Value)],
+            Blockers = [.. _blockers.Order(StringComparer.Ordinal)],
+        }),
     };
 
     /// <inheritdoc />
@@ -104,8 +120,19 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         foreach (var member in snapshot.Members) _members[member.User] = member;
         _pinned = snapshot.State as PinnedMessages ?? PinnedMessages.None;
         _banned.UnionWith(snapshot.Charter.Banned);
-        _invited.UnionWith(snapshot.Charter.Invited);
+        _blockers.UnionWith(snapshot.Charter.Blockers);
+        foreach (var (index, user) in snapshot.Charter.Invited.Index()) _invited[user] = snapshot.Charter.InvitedBy.ElementAtOrDefault(index) ?? "";
+        Succession.Restore(snapshot.Charter);
     }
+
+    private RoomDecision Block(BlockCommand block) =>
+        RoomKey.PeopleOf(key) is not [_, _] both || !both.Contains(block.User) ? RoomRefusal.NotAllowed
+        : _blockers.Contains(block.User) == block.IsOff ? new BlockedEvent(block.User, block.IsOff)
+        : default(RoomDecision);
+
+    /// <summary>A blocked user may still read, and take back what they wrote.</summary>
+    private bool IsBlocked(RoomCommand command) => _blockers.Contains(RoomKey.OtherOf(key, command.User)) && RoomKey.PeopleOf(key).Contains(command.User)
+        && command is not (LeaveCommand or DeleteCommand or ReactCommand { IsOff: true }) && (command is not JoinCommand || _createdBy is null);
 
     private RoomDecision Make(RoomCommand command)
     {
@@ -123,17 +150,18 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private RoomDecision Join(JoinCommand join)
     {
         if (_members.TryGetValue(join.User, out var known)) return new(null, KnownSeq: known.Since);
-        if (_kind == RoomKind.Direct || (_kind == RoomKind.Private && !join.IsAdmin && !_invited.Contains(join.User))) return RoomRefusal.NotInvited;
+        var reopens = _isClosed && Succession.Reclaims(join.User);
+        if (_kind == RoomKind.Direct || (_kind == RoomKind.Private && !join.IsAdmin && !reopens && !_invited.ContainsKey(join.User))) return RoomRefusal.NotInvited;
         if (_banned.Contains(join.User)) return RoomRefusal.Removed;
-        if (_isClosed) return RoomRefusal.Closed;
-        return _members.Count >= MembersMax ? RoomRefusal.RoomFull : new JoinedEvent(join.User);
+        if (_isClosed && !reopens) return RoomRefusal.Closed;
+        return _members.Count >= MembersMax ? RoomRefusal.RoomFull : new RoomDecision(new JoinedEvent(join.User)) { Then = Succession.AfterJoinOf(join.User) };
     }
 
     private RoomDecision Leave(string user)
     {
         if (_kind == RoomKind.Direct) return default;
-        if (_members.ContainsKey(user)) return new LeftEvent(user);
-        return _invited.Contains(user) ? new ManagedEvent(user, RoomAct.Remove, user, "") : default; // The user declines.
+        if (_members.ContainsKey(user)) return new RoomDecision(new LeftEvent(user)) { Then = Succession.AfterLeaveOf(user) };
+        return _invited.ContainsKey(user) ? new ManagedEvent(user, RoomAct.Remove, user, "") : default; // The user declines.
     }
 
     private RoomDecision Manage(ManageCommand manage, RoomRole own)
@@ -150,11 +178,11 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         {
             RoomAct.Invite when _banned.Contains(manage.Whom) => (RoomRefusal.Removed, false),
             RoomAct.Invite when _invited.Count >= ListedMax => (RoomRefusal.RoomFull, false),
-            RoomAct.Invite => (RoomRefusal.None, whom is null && !_invited.Contains(manage.Whom)),
+            RoomAct.Invite => (RoomRefusal.None, whom is null && !_invited.ContainsKey(manage.Whom)),
             RoomAct.Ban when _banned.Count >= ListedMax => (RoomRefusal.RoomFull, false),
             RoomAct.Ban => (RoomRefusal.None, !_banned.Contains(manage.Whom)),
             RoomAct.Forgive => (_banned.Contains(manage.Whom) ? RoomRefusal.None : RoomRefusal.NobodyThere, true),
-            RoomAct.Remove => (whom is null && !_invited.Contains(manage.Whom) ? RoomRefusal.NobodyThere : RoomRefusal.None, true),
+            RoomAct.Remove => (whom is null && !_invited.ContainsKey(manage.Whom) ? RoomRefusal.NobodyThere : RoomRefusal.None, true),
             RoomAct.Title => (manage.Text.Length > TitleCharactersMax ? RoomRefusal.TextTooLong : RoomRefusal.None, true),
             RoomAct.Topic => (manage.Text.Length > TopicCharactersMax ? RoomRefusal.TextTooLong : RoomRefusal.None, true),
             RoomAct.Close => (RoomRefusal.None, !_isClosed),
@@ -168,9 +196,17 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         {
             RoomAct.Title or RoomAct.Topic => new ManagedEvent(manage.User, manage.Act, "", manage.Text),
             RoomAct.Close or RoomAct.Open => new ManagedEvent(manage.User, manage.Act, "", ""),
+            RoomAct.Remove or RoomAct.Ban => new RoomDecision(new ManagedEvent(manage.User, manage.Act, manage.Whom, ""))
+            {
+                Then = [.. Succession.AfterLeaveOf(manage.Whom), .. manage.Act == RoomAct.Ban ? WithdrawInvitationsBy(manage.Whom) : []],
+            },
             _ => new ManagedEvent(manage.User, manage.Act, manage.Whom, ""),
         };
     }
+
+    private IEnumerable<RoomEvent> WithdrawInvitationsBy(string user) => _invited
+        .Where(invited => invited.Value == user && invited.Key != user).Select(invited => invited.Key).Order(StringComparer.Ordinal)
+        .Select(invited => new ManagedEvent("", RoomAct.Remove, invited, ""));
 
     private RoomDecision Change(ChangeCommand change, RoomMember own)
     {
@@ -202,7 +238,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         switch (managed.Act)
         {
             case RoomAct.Invite:
-                _invited.Add(managed.Whom);
+                _invited[managed.Whom] = managed.User;
                 return [new MemberChange(managed.Whom, 0)];
             case RoomAct.Remove:
                 return Remove(managed.Whom);
@@ -237,13 +273,12 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         return new MemberChange(user, since, role);
     }
 
-    /// <summary>Where the last owner is gone, whoever has the highest role and is there longest follows him.</summary>
-    private IReadOnlyList<MemberChange> Remove(string user)
+    private IReadOnlyList<MemberChange> Remove(string user, bool isOwnWish = false)
     {
+        var heir = Succession.HeirOf(user);
+        Succession.Leaves(user, isOwnWish);
         _invited.Remove(user);
-        var wasOwner = _members.Remove(user, out var member) && member.Role == RoomRole.Owner;
-        if (!wasOwner || _members.Count == 0 || _members.Values.Any(m => m.Role == RoomRole.Owner)) return [MemberChange.Gone(user)];
-        var heir = _members.Values.OrderByDescending(m => m.Role).ThenBy(m => m.Since).First();
-        return [MemberChange.Gone(user), Set(heir.User, heir.Since, RoomRole.Owner)];
+        _members.Remove(user);
+        return heir is null ? [MemberChange.Gone(user)] : [MemberChange.Gone(user), Set(heir.User, heir.Since, RoomRole.Owner)];
     }
 }

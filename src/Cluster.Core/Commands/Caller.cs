@@ -10,5 +10,8 @@ internal sealed record Caller(string User, ClaimsPrincipal? Principal = null)
     /// <summary>The application's own code. Policy, rate limits and the rule for who may read a room do not apply to it.</summary>
     public bool IsTrusted => Principal is null;
 
+    /// <summary>The application asks what the user may read.</summary>
+    public bool ReadsAsUser { get; init; }
+
     public bool IsAdmin { get; } = Principal?.IsInRole("admin") == true;
 }

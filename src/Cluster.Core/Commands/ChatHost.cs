@@ -9,6 +9,7 @@ using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
@@ -40,10 +41,15 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         (_node, _settings, _journal, _time) = (node, settings, journal, time ?? TimeProvider.System);
         _calls = new CallTable(settings.CallsPerRoomMax, settings.CallsMax);
         _outbox = new CallOutbox(Tell);
+        Search = new MessageSearch(journal);
         _clock = _time.CreateTimer(_ => SendAgain(), null, Tick, Tick);
     }
 
     public IReadOnlyDictionary<string, string> FormerNames { get; set; } = FrozenDictionary<string, string>.Empty;
+
+    public MessageSearch Search { get; }
+
+    IMessageSearch IChatHost.Search => Search;
 
     public Meters? Meters { get; init; }
 
@@ -110,42 +116,21 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => ReadAsync(() => _journal.ReadAsync(room, after, limit));
 
-    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user) => ReadAsync(() => _journal.Lists.OfAsync(user));
+    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0) => ReadAsync(async () =>
+        await _journal.Unread.WithCountsAsync(user, await _journal.Lists.OfAsync(user, skip).ConfigureAwait(false)).ConfigureAwait(false));
 
-    public async Task<IReadOnlyList<(string Room, RoomItem Item)>?> SearchAsync(string user, string text, int limit)
-    {
-        if (await RoomsOfAsync(user).ConfigureAwait(false) is not { } rooms) return null;
-        return await ReadAsync(async () =>
-        {
-            var found = new List<(string Room, RoomItem Item)>();
-            foreach (var (room, access) in rooms.Select(own => (own.Room, Access: RoomAccess.Of(own))).Where(r => r.Access.IsMember).Take(RoomSearch.RoomsMax))
-            {
-                var some = await _journal.Search.InAsync(room, text, access.Head + 1, access.From, limit, RoomSearch.OfEachMax).ConfigureAwait(false);
-                found.AddRange(some.Found.Select(item => (room, item)));
-            }
+    public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false) =>
+        ReadAsync(() => _journal.Lists.MembersAsync(room, behind, limit, invited));
 
-            return found.OrderByDescending(f => f.Item.AtUnixMs).Take(limit).ToList();
-        }).ConfigureAwait(false);
-    }
+    public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") => ReadAsync(() => _journal.Conversations.BlockedByAsync(user, other));
 
-    public async Task<(IReadOnlyList<RoomItem> Found, long Before)?> SearchAsync(string room, string text, long before, long from, int limit)
-    {
-        try
-        {
-            return await _journal.Search.InAsync(room, text, before, from, limit, RoomSearch.OfOneMax).ConfigureAwait(false);
-        }
-        catch (Exception e) when (IsOfTheStore(e))
-        {
-            ThrowIfPermanent(e);
-            return null;
-        }
-    }
-
-    public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit) => ReadAsync(() => _journal.Lists.MembersAsync(room, behind, limit));
+    public Task<bool> HideAsync(string room, string user, long upTo) => WriteAsync(_journal.Conversations.Hide(room, user, upTo));
 
     public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) => ReadAsync(() => _journal.Catalog.FindAsync(room));
 
     public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) => ReadAsync(() => _journal.Catalog.ListAsync(after, limit));
+
+    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) => ReadAsync(() => _journal.Catalog.ListPublicAsync(after, limit));
 
     public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
         ReadAsync(() => _journal.Names.OfAsync(users));
@@ -171,7 +156,6 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         WentBack?.Invoke();
     }
 
-    /// <summary>Lets the nodes know at which a user is connected that his list of rooms has changed.</summary>
     public void Notice(string user)
     {
         if (_life is { Presence: { } presence } life) presence.Tell(new PresenceNotice(PresenceRegion.BucketOf(user), user), life.Actor);

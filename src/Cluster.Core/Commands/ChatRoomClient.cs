@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using ActorCluster.ChatRooms;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 
 namespace ActorCluster.Commands;
 
@@ -46,13 +47,13 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     public async Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default)
     {
         var rooms = await Calls.SendAsync(ChatNames.User(user), new OwnRoomsRequest(), cancel).ConfigureAwait(false);
-        return [.. rooms.Where(own => RoomKey.KindOf(own.Room) != RoomKind.Conference)];
+        return [.. rooms.Rooms.Where(own => RoomKey.KindOf(own.Room) != RoomKind.Conference)];
     }
 
     public async Task<IReadOnlyList<FoundMessage>> SearchAsync(string user, string text, int limit = 20, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(text);
-        var page = await Calls.SendAsync(ChatNames.User(user), new SearchRequest(null, text, limit), cancel).ConfigureAwait(false);
+        var page = await Calls.SendAsync(ChatNames.User(user), new SearchRequest(null, new MessageQuery(text), limit), cancel).ConfigureAwait(false);
         return [.. page.Found.Select(found => new FoundMessage(found.Room, RoomEntry.From(found.Item)))];
     }
 

@@ -15,6 +15,9 @@ internal sealed class CommandDispatcher(IChatHost host)
 
     public CommandPolicy? Policy { get; init; }
 
+    /// <summary>Clients may read the directory of public rooms.</summary>
+    public bool ListsRooms { get; init; }
+
     public RateLimits? Limits { get; init; }
 
     /// <summary>Null if the application has none.</summary>
@@ -40,10 +43,20 @@ internal sealed class CommandDispatcher(IChatHost host)
             ? new Rejection(nameof(RoomRefusal.NotAllowed), why)
             : await Handle(caller, request).ConfigureAwait(false);
 
-    private ValueTask<Result<T>> Handle<T>(Caller caller, Request<T> request) =>
-        !caller.IsTrusted && request is { IsRateLimited: true, Room: { } room } && Limits?.Count(caller.User, room) is { } busy
-            ? new(busy)
-            : new(Run(request, new RequestContext(caller, host, Media, Users)));
+    private ValueTask<Result<T>> Handle<T>(Caller caller, Request<T> request)
+    {
+        var cost = caller.IsTrusted || Limits is null ? RateCost.None : request.Cost;
+        if (cost != RateCost.None && Limits!.Count(caller.User, request.Room, cost) is { } busy) return new(busy);
+        var running = Run(request, new RequestContext(caller, host, Media, Users) { Policy = Policy, ListsRooms = ListsRooms });
+        return new(cost == RateCost.IfStored && Limits!.LimitsUsers ? ChargeAsync(caller.User, running) : running);
+    }
+
+    private async Task<Result<T>> ChargeAsync<T>(string user, Task<Result<T>> running)
+    {
+        var result = await running.ConfigureAwait(false);
+        if (result.Value is RoomReply { Refusal: RoomRefusal.None, Remark: ReplyRemark.None }) Limits!.Charge(user);
+        return result;
+    }
 
     private Task<Result<T>> Run<T>(Request<T> request, RequestContext context) => Filters is not null && request is RoomRequest change
         ? (Task<Result<T>>)(object)Filters.HandleAsync(change, context)

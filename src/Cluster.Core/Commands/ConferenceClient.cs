@@ -43,6 +43,12 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
         return FollowAsync(KeyOf(conference), after, cancel);
     }
 
+    public Task<RoomReply> RescheduleAsync(string conference, string host, DateTimeOffset? starts, CancellationToken cancel = default) =>
+        CallAsync(conference, new ConferenceCommand.Reschedule(ChatNames.User(host), starts), null, cancel);
+
+    public Task<RoomReply> DeleteAsync(string conference, string user, long seq, CancellationToken cancel = default) =>
+        CallAsync(conference, new DeleteCommand(ChatNames.User(user), seq), null, cancel);
+
     public void Dispose() => _reads.Dispose();
 
     private static string KeyOf(string conference) => ConferenceKey.Of(ChatNames.Conference(conference));

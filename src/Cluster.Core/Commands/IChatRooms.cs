@@ -2,6 +2,7 @@ using System.Text.Json;
 using ActorCluster.Chat;
 using ActorCluster.Commands;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 
 namespace ActorCluster.ChatRooms;
 
@@ -32,7 +33,7 @@ public interface IChatRooms
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<RoomReply> JoinAsync(string room, string user, CancellationToken cancel = default);
 
-    /// <summary>Ends the user's membership.</summary>
+    /// <summary>Ends the user's membership. A direct conversation is hidden from the user's list until its next event.</summary>
     /// <returns>The sequence number of the leave, or 0 if the user was not a member.</returns>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<RoomReply> LeaveAsync(string room, string user, CancellationToken cancel = default);
@@ -82,8 +83,8 @@ public interface IChatRooms
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default);
 
-    /// <summary>Searches the user's rooms for a text, ignoring case, and returns the newest messages first.</summary>
-    /// <param name="user">The user. The search covers their 100 most recently active rooms, and the newest 1,000 messages of each.</param>
+    /// <summary>Searches the user's rooms for a <see cref="SearchQuery.Text">text</see>, and returns the newest messages first.</summary>
+    /// <param name="user">The user. The search covers what they may read.</param>
     /// <param name="text">1 to 100 characters.</param>
     /// <param name="limit">1 to 100.</param>
     /// <param name="cancel">Stops only the wait.</param>
@@ -213,7 +214,7 @@ public interface IChatRooms
         return [.. page.Items.Select(RoomEntry.From)];
     }
 
-    /// <summary>Searches one room for a text, ignoring case, and returns the newest messages first.</summary>
+    /// <summary>Searches one room for a <see cref="SearchQuery.Text">text</see>, and returns the newest messages first.</summary>
     /// <param name="room">The room. The search ends when it has enough messages or reaches the beginning of the history.</param>
     /// <param name="text">1 to 100 characters.</param>
     /// <param name="before">The last sequence number of the previous page; 0 to start with the newest message.</param>
@@ -225,7 +226,7 @@ public interface IChatRooms
         var found = new List<RoomEntry>();
         do
         {
-            var page = await Calls.SendAsync("", new SearchRequest(Calls.KeyOf(room), text, limit - found.Count, before), cancel).ConfigureAwait(false);
+            var page = await Calls.SendAsync("", new SearchRequest(Calls.KeyOf(room), new MessageQuery(text), limit - found.Count, before), cancel).ConfigureAwait(false);
             found.AddRange(page.Found.Select(message => RoomEntry.From(message.Item)));
             before = page.Before;
         }
@@ -259,6 +260,44 @@ public interface IChatRooms
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default) =>
         RoomCalls.Told(Client.Files.DownloadAsync(Calls.KeyOf(room), fileId, cancel), isQuestion: true, cancel);
+
+    /// <summary>Searches what a user may read, with filters and pages. A room of which the user is no member has no results.</summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    async Task<SearchResult> FindMessagesAsync(string user, SearchQuery query, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(query);
+        var request = new SearchRequest(query.Room is null ? null : Calls.KeyOf(query.Room), query.ToQuery(), query.Limit, query.Before);
+        var page = await Calls.ReadAsUserAsync(ChatNames.User(user), request, cancel).ConfigureAwait(false) ?? new MessagePage([]);
+        return new SearchResult([.. page.Found.Select(hit => new FoundMessage(hit.Room, RoomEntry.From(hit.Item)))], page.Before, page.IsPartial);
+    }
+
+    /// <summary>Lists the public rooms that have members.</summary>
+    /// <param name="text">Looked for in name, title and topic, as <see cref="SearchQuery.Text"/> is; empty for all.</param>
+    /// <param name="after">The <see cref="DirectoryPage.Next"/> of the previous page; empty to start at the beginning.</param>
+    /// <param name="limit">1 to 100.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<DirectoryPage> DirectoryAsync(string text = "", string after = "", int limit = 50, CancellationToken cancel = default) =>
+        Calls.SendAsync("", new DirectoryRequest(text, after, limit), cancel);
+
+    /// <summary>Returns the users who are invited to a room, in the database's sort order.</summary>
+    /// <inheritdoc cref="MembersAsync" path="/*[not(self::summary)]" />
+    async Task<IReadOnlyList<string>> InvitedAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default)
+    {
+        var invited = await Calls.SendAsync("", new MembersRequest(Calls.KeyOf(room), behind, limit) { Invited = true }, cancel).ConfigureAwait(false);
+        return [.. invited.Select(member => member.User)];
+    }
+
+    /// <summary>Keeps another user from writing to this one directly, and their clients from inviting this one; or ends that.</summary>
+    /// <returns>The sequence number of the change in their conversation, or 0 if nothing changed.</returns>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<RoomReply> BlockAsync(string user, string other, bool isOff = false, CancellationToken cancel = default) =>
+        Calls.CommandAsync(RoomName.Direct(user, other), new BlockCommand(ChatNames.User(user), isOff), once: null, cancel);
+
+    /// <summary>Returns up to 1,000 users whom a user has blocked.</summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default) =>
+        Calls.SendAsync(ChatNames.User(user), new BlockedUsersRequest(), cancel);
 
     /// <summary>Members that are added after a release need a default body, so that applications' own implementations still compile.</summary>
     private ChatRoomClient Client => this as ChatRoomClient ?? throw new NotSupportedException($"{GetType().Name} does not implement this member.");

@@ -22,6 +22,12 @@ internal sealed class MessageRates(int perMinute)
         }
     }
 
+    /// <summary>Counts a message, even beyond the limit.</summary>
+    public void Charge(string name, TimeSpan now)
+    {
+        lock (_spent) _spent[name] = new Allowance(LeftOf(_spent.GetValueOrDefault(name, new Allowance(perMinute, now)), now) - 1, now);
+    }
+
     /// <summary>What was counted was not sent after all.</summary>
     public void GiveBack(string name)
     {

@@ -9,6 +9,10 @@ internal static class Rejections
 {
     public static Rejection Of(RoomRefusal refusal, string room) => new(refusal.ToString(), Explain(refusal, room));
 
+    public static Rejection Of(RoomReply refused, string room) => refused.Remark == ReplyRemark.HostAway
+        ? new(nameof(RoomRefusal.Waiting), "No host is here. You wait until one comes and lets you in; join again to see.")
+        : Of(refused.Refusal, room);
+
     /// <summary>Clients come back within a second, and not all at the same moment.</summary>
     public static Rejection DatabaseUnavailable() =>
         new(nameof(HostFailure.StoreUnavailable), "The database is unavailable; ask again.") { RetryAfterMs = Random.Shared.Next(500, 1_000) };
@@ -20,7 +24,8 @@ internal static class Rejections
     public static string Explain(RoomRefusal refusal, string room) => refusal switch
     {
         RoomRefusal.NotInRoom => $"You are not in {RoomKey.Describe(room)}; join it first.",
-        RoomRefusal.RoomExists when ConferenceKey.Is(room) => $"The name {ConferenceKey.NameOf(room)} was used for a conference; take another one, or join it.",
+        RoomRefusal.RoomExists when ConferenceKey.Is(room) =>
+            $"Conference {ConferenceKey.NameOf(room)} exists. Join it, or take another name; once it has ended, a host can schedule it again.",
         RoomRefusal.RoomExists => $"Room {room} exists; join it.",
         RoomRefusal.TextTooLong =>
             $"A message has at most {ChatRoom.TextCharactersMax} characters, a title {ChatRoom.TitleCharactersMax}, " +
@@ -42,6 +47,7 @@ internal static class Rejections
         RoomRefusal.NoSuchMessage => "There is no such message, or it was deleted.",
         RoomRefusal.TooManyReactions => $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, by {ChatRoom.ReactingMax} people each.",
         RoomRefusal.NoSuchFile => "There is no such file, or it is not for you; a file is attached once, by the user who uploaded it, in the same room.",
+        RoomRefusal.Blocked => "This user does not accept messages or invitations from you.",
         _ => refusal.ToString(),
     };
 }

@@ -10,8 +10,7 @@ internal abstract record Request(string? Room)
     /// <summary>What the application's policy is asked about; null for nothing.</summary>
     public virtual CommandIntent? Intent => null;
 
-    /// <summary>It counts as a message against the rate limits.</summary>
-    public virtual bool IsRateLimited => false;
+    public virtual RateCost Cost => RateCost.None;
 
     /// <summary>What is wrong with it, as far as that can be told without asking the cluster; null for nothing.</summary>
     public virtual Rejection? Validate(Caller caller) => null;
@@ -30,7 +29,14 @@ internal abstract record Request<TResult>(string? Room) : Request(Room)
 /// <param name="Host">Rooms and presence.</param>
 /// <param name="Media">Media servers; null if this node reaches none.</param>
 /// <param name="Users">The application's directory; null if it has none.</param>
-internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IMediaCalls? Media, UserLookup? Users);
+internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IMediaCalls? Media, UserLookup? Users)
+{
+    /// <summary>For a handler that asks the policy about several rooms; null for none.</summary>
+    public CommandPolicy? Policy { get; init; }
+
+    /// <inheritdoc cref="CommandDispatcher.ListsRooms" />
+    public bool ListsRooms { get; init; }
+}
 
 /// <summary>A value, or why there is none.</summary>
 internal readonly record struct Result<T>(T Value, Rejection? Rejection = null)

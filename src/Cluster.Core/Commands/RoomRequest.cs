@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
 
@@ -17,20 +18,67 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     /// <summary>A longer text might not fit into a frame between nodes, and no room takes it.</summary>
     private const int CharactersSentMax = 32_000;
 
+    /// <inheritdoc cref="JoinCommand.Device" />
+    public ulong Device { get; init; }
+
     public override CommandIntent? Intent => Command.Intent;
 
-    public override bool IsRateLimited => Intent == CommandIntent.Speak;
+    /// <summary>Nobody must wait to leave, or to protect themselves or a conference.</summary>
+    public override RateCost Cost => Command switch
+    {
+        LeaveCommand or ConferenceCommand.Do { Act: ConferenceAct.Mute or ConferenceAct.Remove or ConferenceAct.Lock or ConferenceAct.End } => RateCost.None,
+        JoinCommand => RateCost.IfStored,
+        _ => Intent == CommandIntent.Speak ? RateCost.Message : RateCost.Change,
+    };
+
+    /// <summary>Whether a reply means that the caller's own list of rooms has changed.</summary>
+    public static bool ChangesOwnList(RoomCommand command, RoomReply? reply) =>
+        command is CreateCommand or JoinCommand or LeaveCommand or ConferenceCommand.Schedule
+        && reply is null or { Refusal: RoomRefusal.None, Remark: ReplyRemark.None };
 
     public override Rejection? Validate(Caller caller) => Command.Validate(RoomKey.KindOf(Room!));
 
     public override async Task<Result<RoomReply>> HandleAsync(RequestContext context)
     {
-        var needed = Command.Capability ?? RoomCodecs.All.Of(Command).Capability;
+        var needed = Command is DeleteCommand && ConferenceKey.Is(Room!)
+            ? ConferenceWire.Capability
+            : Command.Capability ?? RoomCodecs.All.Of(Command).Capability;
         if (needed is not null && UnlessAllHave(needed, context.Host) is { } unknown) return unknown;
         if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax) return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
 
+        if (InviteeOf(Command) is { } invitee && !context.Caller.IsTrusted)
+        {
+            var blocked = await context.Host.BlockedByAsync(invitee, Command.User).ConfigureAwait(false);
+            if (blocked is not []) return blocked is null ? Rejections.DatabaseUnavailable() : Rejections.Of(RoomRefusal.Blocked, Room!);
+        }
+
+        var reply = await context.Host.ExecuteAsync(Room!, AsSent(context), Id, After).ConfigureAwait(false);
+        if (!ChangesOwnList(Command, reply)) return Result.Of(reply);
+        var hides = Command is LeaveCommand && RoomKey.KindOf(Room!) == RoomKind.Direct && reply.Members > 0;
+        if (hides && !await context.Host.HideAsync(Room!, Command.User, reply.Head).ConfigureAwait(false)) return Rejections.DatabaseUnavailable();
+        context.Host.Notice(Command.User);
+        return Result.Of(reply);
+    }
+
+    private static string? InviteeOf(RoomCommand command) => command switch
+    {
+        ManageCommand { Act: RoomAct.Invite } manage => manage.Whom,
+        ConferenceCommand.Do { Act: ConferenceAct.Invite } act => act.Whom,
+        _ => null,
+    };
+
+    /// <summary>With what the caller is, and with what only a cluster of updated nodes can do.</summary>
+    private RoomCommand AsSent(RequestContext context)
+    {
         var command = context.Caller.IsAdmin ? Command with { IsAdmin = true } : Command;
-        return Result.Of(await context.Host.ExecuteAsync(Room!, command, Id, After).ConfigureAwait(false));
+        if (command is SayCommand || !ConferenceKey.Is(Room!) || context.Host.MemberWithout(ConferenceWire.Capability) is not null) return command;
+        return command switch
+        {
+            ConferenceCommand.Schedule schedule => schedule with { MayReopen = true },
+            JoinCommand join => join with { Device = Device },
+            CreateCommand create => create with { Device = Device },
+            _ => command,
+        };
     }
 
     private static Rejection? UnlessAllHave(string capability, IRoomHost host) =>

@@ -8,6 +8,8 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
 {
     public const int TextCharactersMax = 100;
 
+    public override RateCost Cost => RateCost.Change;
+
     public override Rejection? Validate(Caller caller) =>
         !Enum.IsDefined(Show) ? Rejection.OutOfRange("show", "There is no such availability.")
         : Rejection.UnlessLine(Text, "text") is not null || Text.Length > TextCharactersMax

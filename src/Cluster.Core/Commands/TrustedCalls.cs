@@ -31,6 +31,15 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     public Task<T> SendAsync<T>(string user, Request<T> request, CancellationToken cancel, bool isQuestion = true) =>
         AwaitAsync(Validated(new Caller(user), request), request, isQuestion, cancel);
 
+    /// <summary>A question whose answer has only what the user may read; null if the user is no member of its room.</summary>
+    public async Task<T?> ReadAsUserAsync<T>(string user, Request<T> request, CancellationToken cancel)
+        where T : class
+    {
+        var caller = Validated(new Caller(user) { ReadsAsUser = true }, request);
+        var result = await RoomCalls.Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion: true, cancel).ConfigureAwait(false);
+        return result.Rejection?.Code == nameof(RoomRefusal.NotInRoom) ? null : ValueOf(result);
+    }
+
     /// <summary>The same for a caller that expects a rejection.</summary>
     public Task<Result<T>> TrySendAsync<T>(string user, Request<T> request, CancellationToken cancel) =>
         RoomCalls.Told(_dispatcher.DispatchAsync(new Caller(user), request).AsTask(), isQuestion: true, cancel);
@@ -50,7 +59,7 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
             var result = await _dispatcher.DispatchAsync(caller, request).AsTask().WaitAsync(cancel).ConfigureAwait(false);
             var reply = result.Rejection is { } rejection ? ReplyOf(rejection) : result.Value;
             if (reusesId) _ids.Answered(request.Id);
-            return reply.ReadsFrom == 0 ? reply : reply with { ReadsFrom = 0 };
+            return reply is { ReadsFrom: 0, Remark: ReplyRemark.None } ? reply : reply with { ReadsFrom = 0, Remark = ReplyRemark.None };
         }
         catch (HostException failure)
         {

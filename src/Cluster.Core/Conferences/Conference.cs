@@ -5,7 +5,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Conferences;
 
 /// <summary>A conference: who is in it, who waits, who may do what. Knows no engine, no clock and no store.</summary>
-/// <remarks>Not thread-safe. A name is used once: who comes later must not find what others said.</remarks>
+/// <remarks>Not thread-safe. A name serves one meeting after another, and nobody reads the chat of an earlier one.</remarks>
 internal sealed class Conference : IRoomRules
 {
     /// <summary>Most people in one conference.</summary>
@@ -17,6 +17,9 @@ internal sealed class Conference : IRoomRules
     /// <summary>Most people whom it knows; then it forgets who was here longest ago.</summary>
     public const int KnownMax = 5_000;
 
+    /// <summary>So many hosts get into the largest conference when it is full.</summary>
+    private const int HostsBeyondMax = 100;
+
     private readonly Dictionary<string, Person> _people = new(StringComparer.Ordinal);
     private ConferencePlan _plan = new();
     private string? _madeBy;
@@ -25,6 +28,7 @@ internal sealed class Conference : IRoomRules
     private bool _hasEnded;
     private bool _isPinned;
     private int _waiting;
+    private long _meetingFrom;
     private MediaPlace _media = MediaPlace.None;
 
     public int Members { get; private set; }
@@ -32,7 +36,7 @@ internal sealed class Conference : IRoomRules
     /// <summary>Where its audio and video are.</summary>
     public MediaPlace Media => _media;
 
-    /// <summary>For good.</summary>
+    /// <summary>Until a host schedules it again.</summary>
     public bool HasEnded => _hasEnded;
 
     /// <summary>Its hosts want no move that can wait.</summary>
@@ -56,21 +60,26 @@ internal sealed class Conference : IRoomRules
     public long JoinedSeq(string user) => Of(user) is { Standing: PersonStanding.Here } person ? person.Since : 0;
 
     /// <remarks>Snapshots of 54aa57a do not record admissions; behind a lobby the join stands in for them.</remarks>
-    public long ReadsFrom(string user) => Of(user) switch
+    public long ReadsFrom(string user) => Math.Max(_meetingFrom, Of(user) switch
     {
         { ReadsFrom: > 0 } admitted => admitted.ReadsFrom,
         var person => _plan.HasLobby && user != _madeBy ? Math.Max(1, person.Since) : 1,
-    };
+    });
+
+    public bool ReadsAfterEnd(string user) => _hasEnded && Of(user).ReadsAfterEnd;
 
     public RoomDecision Decide(RoomCommand command, long nowUnixMs) => command switch
     {
-        ConferenceCommand.Schedule when _madeBy is not null => Refuse(RoomRefusal.RoomExists),
+        ConferenceCommand.Schedule again when _madeBy is not null && !(again.MayReopen && _hasEnded && Leads(again)) => Refuse(RoomRefusal.RoomExists),
         ConferenceCommand.Schedule schedule => new(new ConferenceEvent.Scheduled(schedule.User, schedule.Plan)),
         CreateCommand when _madeBy is not null => Refuse(RoomRefusal.RoomExists),
-        CreateCommand create => new(new CreatedEvent(create.User) { IsAttended = create.IsAttended }),
+        CreateCommand create => new(new CreatedEvent(create.User) { IsAttended = create.IsAttended, Device = create.Device, IsAdmin = create.IsAdmin }),
         LeaveCommand or ConferenceCommand.Lose => new(Of(command.User).Standing is PersonStanding.Here or PersonStanding.Waiting ? new LeftEvent(command.User) : null),
         ConferenceCommand.Place place => new(_madeBy is null || place.Media == _media ? null : new ConferenceEvent.Placed(place.Media)),
+        DeleteCommand delete => Delete(delete),
         _ when _hasEnded => Refuse(RoomRefusal.Ended),
+        ConferenceCommand.Reschedule moved when !Leads(moved) => Refuse(JoinedSeq(moved.User) > 0 ? RoomRefusal.NotHost : RoomRefusal.NotInRoom),
+        ConferenceCommand.Reschedule moved => new(moved.Starts == _plan.Starts ? null : new ConferenceEvent.Scheduled(moved.User, _plan with { Starts = moved.Starts })),
         JoinCommand join => Join(join, nowUnixMs),
         SayCommand { Text.Length: > ChatRoom.TextCharactersMax } => Refuse(RoomRefusal.TextTooLong),
         SayCommand say => (say.IsSystem ? _madeBy is not null : JoinedSeq(say.User) > 0) ? new(say.ToEvent()) : Refuse(RoomRefusal.NotInRoom),
@@ -80,12 +89,16 @@ internal sealed class Conference : IRoomRules
 
     public IReadOnlyList<MemberChange> Apply(RoomEvent happened, long seq)
     {
-        TakeIn(happened, seq);
+        var isMove = happened is ConferenceEvent.Scheduled && _madeBy is not null && !_hasEnded;
+        if (isMove) _plan = ((ConferenceEvent.Scheduled)happened).Plan;
+        else TakeIn(happened, seq);
         return happened switch
         {
+            ConferenceEvent.Scheduled => isMove ? [] : [.. _people.Keys.Select(Listed)],
+            ConferenceEvent.Did { Act: ConferenceAct.Invite } did => [new MemberChange(did.Whom, 0)],
             ConferenceEvent.Did { Act: ConferenceAct.End } => [MemberChange.Gone("")],
             ConferenceEvent.Did { Act: ConferenceAct.Remove or ConferenceAct.Host or ConferenceAct.Unhost } did => [Listed(did.Whom)],
-            ConferenceEvent.Scheduled or CreatedEvent or JoinedEvent => [Listed(happened.User)],
+            CreatedEvent or JoinedEvent => [Listed(happened.User)],
             LeftEvent when !_hasEnded => [Listed(happened.User)],
             _ => [],
         };
@@ -99,15 +112,17 @@ internal sealed class Conference : IRoomRules
         switch (happened)
         {
             case ConferenceEvent.Scheduled(var user, var plan):
+                if (_hasEnded) Reopen(seq);
                 (_madeBy, _plan) = (user, plan);
                 Set(new Person(user, PersonStanding.Welcome, seq, IsHost: true));
                 break;
             case CreatedEvent created:
                 _madeBy = created.User;
-                Set(new Person(created.User, PersonStanding.Here, seq, IsHost: true, IsAttended: created.IsAttended));
+                Set(new Person(created.User, PersonStanding.Here, seq, IsHost: true, IsAttended: created.IsAttended)
+                { Device = created.Device, IsAdmin = created.IsAdmin });
                 break;
             case JoinedEvent joined:
-                Set(LetIn(Of(joined.User), seq).As(PersonStanding.Here, seq) with { IsAttended = joined.IsAttended });
+                Set(LetIn(Of(joined.User), seq).As(PersonStanding.Here, seq) with { IsAttended = joined.IsAttended, Device = joined.Device, IsAdmin = joined.IsAdmin });
                 break;
             case ConferenceEvent.Waits(var user):
                 Set(Of(user).As(PersonStanding.Waiting, seq));
@@ -141,45 +156,83 @@ internal sealed class Conference : IRoomRules
         if (snapshot.State is not ConferenceState state) return;
         (_madeBy, _plan, _isStarted, _isLocked, _hasEnded, _media) = (state.MadeBy, state.Plan, state.IsStarted, state.IsLocked, state.HasEnded, state.Media);
         _isPinned = state.IsPinned;
+        _meetingFrom = state.MeetingFrom;
         foreach (var person in state.People) Set(person);
     }
 
     private static RoomDecision Refuse(RoomRefusal why) => new(null, why);
 
-    private ConferenceState State() => new(_madeBy!, _plan, _isStarted, _isLocked, _hasEnded, [.. _people.Values.OrderBy(p => p.Since)], _media) { IsPinned = _isPinned };
+    private ConferenceState State() => new(_madeBy!, _plan, _isStarted, _isLocked, _hasEnded, [.. _people.Values.OrderBy(p => p.Since)], _media)
+    { IsPinned = _isPinned, MeetingFrom = _meetingFrom };
 
     private Person Of(string user) => _people.GetValueOrDefault(user) ?? new Person(user);
 
     private static Person LetIn(Person person, long seq) => person.Standing == PersonStanding.Waiting ? person with { ReadsFrom = seq } : person;
 
+    private bool Leads(RoomCommand command) => _madeBy is not null && (command.IsAdmin || Of(command.User).IsHost);
+
+    /// <summary>Only the hosts carry over into the next meeting.</summary>
+    private void Reopen(long seq)
+    {
+        var hosts = _people.Values.Where(person => person.IsHost).Select(host => host.Name).ToList();
+        _people.Clear();
+        foreach (var host in hosts) Set(new Person(host, PersonStanding.Welcome, seq, IsHost: true));
+        _meetingFrom = seq;
+        _hasEnded = _isStarted = _isLocked = _isPinned = false;
+    }
+
     private RoomDecision Join(JoinCommand join, long nowUnixMs)
     {
-        if (_madeBy is null) return new(new CreatedEvent(join.User) { IsAttended = join.IsAttended });
+        if (_madeBy is null) return new(new CreatedEvent(join.User) { IsAttended = join.IsAttended, Device = join.Device, IsAdmin = join.IsAdmin });
         var person = Of(join.User);
-        var isStranger = person is { Standing: PersonStanding.None or PersonStanding.Waiting, IsHost: false };
+        var isStranger = person.Standing is PersonStanding.None or PersonStanding.Waiting && !Leads(join);
         var isOpen = _isStarted || _plan.Starts is not { } starts || nowUnixMs >= starts.ToUnixTimeMilliseconds();
         return person.Standing switch
         {
+            PersonStanding.Here when join.Device != 0 && person.Device != 0 && join.Device != person.Device =>
+                Admit(join, person) with { First = new LeftEvent(join.User) { IsReplaced = true } },
             PersonStanding.Here => new(null, KnownSeq: person.Since),
-            PersonStanding.Removed => Refuse(RoomRefusal.Removed),
+            PersonStanding.Removed when !join.IsAdmin => Refuse(RoomRefusal.Removed),
             _ when isStranger && _isLocked => Refuse(RoomRefusal.Locked),
-            PersonStanding.Waiting when isStranger && (_plan.HasLobby || !isOpen) => Refuse(RoomRefusal.Waiting),
-            _ when isStranger && (_plan.HasLobby || !isOpen) => _waiting < WaitingMax ? new(new ConferenceEvent.Waits(join.User), RoomRefusal.Waiting) : Refuse(RoomRefusal.RoomFull),
-            _ when Members >= _plan.PeopleMax => Refuse(RoomRefusal.RoomFull),
-            _ => new(new JoinedEvent(join.User) { IsAttended = join.IsAttended }),
+            _ when isStranger && (_plan.HasLobby || !isOpen) => Wait(person),
+            _ when Members >= (Leads(join) ? PeopleMax + HostsBeyondMax : _plan.PeopleMax) => Refuse(RoomRefusal.RoomFull),
+            _ => Admit(join, person),
         };
     }
+
+    private static RoomDecision Admit(JoinCommand join, Person person)
+    {
+        List<RoomEvent> then = [];
+        if (join.IsAdmin && !person.IsHost) then.Add(new ConferenceEvent.Did("", ConferenceAct.Host, join.User, MediaKinds.None));
+        if (person.IsMuted || person.ComesMuted) then.Add(new ConferenceEvent.Did("", ConferenceAct.Mute, join.User, MediaKinds.None));
+        return new(new JoinedEvent(join.User) { IsAttended = join.IsAttended, Device = join.Device, IsAdmin = join.IsAdmin }) { Then = then };
+    }
+
+    /// <summary>No participant takes over from an absent host: the lobby is there to keep that choice with the hosts.</summary>
+    private RoomDecision Wait(Person person) => person.Standing != PersonStanding.Waiting && _waiting >= WaitingMax
+        ? Refuse(RoomRefusal.RoomFull)
+        : new(person.Standing == PersonStanding.Waiting ? null : new ConferenceEvent.Waits(person.Name), RoomRefusal.Waiting)
+        {
+            IsHostAway = _plan.HasLobby && !_people.Values.Any(other => other is { IsHost: true, Standing: PersonStanding.Here }),
+        };
+
+    private RoomDecision Delete(DeleteCommand delete) =>
+        !Leads(delete) && JoinedSeq(delete.User) == 0 && !ReadsAfterEnd(delete.User) ? Refuse(RoomRefusal.NotInRoom)
+        : delete.Original is not { IsDeleted: false } message || (!delete.IsAdmin && delete.Of < ReadsFrom(delete.User)) ? Refuse(RoomRefusal.NoSuchMessage)
+        : message.User == delete.User || Leads(delete) ? new(new DeletedEvent(delete.User, delete.Of))
+        : Refuse(RoomRefusal.NotHost);
 
     private RoomDecision Do(ConferenceCommand.Do act)
     {
         var (who, whom) = (Of(act.User), Of(act.Whom.Length > 0 ? act.Whom : act.User));
-        if (who is { Standing: not PersonStanding.Here, IsHost: false }) return Refuse(RoomRefusal.NotInRoom);
+        if (who.Standing != PersonStanding.Here && !Leads(act)) return Refuse(RoomRefusal.NotInRoom);
         var isHimself = whom.Name == who.Name;
         var isAllowed = act.Act switch
         {
-            ConferenceAct.Mute or ConferenceAct.Unhand => isHimself || who.IsHost,
+            ConferenceAct.Mute or ConferenceAct.Unhand => isHimself || Leads(act),
             ConferenceAct.Unmute or ConferenceAct.Hand or ConferenceAct.Send => isHimself,
-            _ => who.IsHost,
+            ConferenceAct.Remove or ConferenceAct.Unhost when whom.IsAdmin => act.IsAdmin,
+            _ => Leads(act),
         };
         if (!isAllowed) return Refuse(RoomRefusal.NotHost);
         var isHere = whom.Standing == PersonStanding.Here;
@@ -192,6 +245,7 @@ internal sealed class Conference : IRoomRules
             ConferenceAct.Pin => (RoomRefusal.None, !_isPinned),
             ConferenceAct.Unpin => (RoomRefusal.None, _isPinned),
             ConferenceAct.Admit => (whom.Standing is PersonStanding.Waiting or PersonStanding.Removed ? RoomRefusal.None : RoomRefusal.NobodyThere, true),
+            ConferenceAct.Invite => (RoomRefusal.None, whom.Standing != PersonStanding.Here && !whom.IsHost),
             ConferenceAct.Remove or ConferenceAct.Unhost when whom.IsHost && _people.Values.Count(p => p.IsHost) == 1 => (RoomRefusal.LastHost, false),
             ConferenceAct.Remove => (whom.Standing is PersonStanding.None or PersonStanding.Removed ? RoomRefusal.NobodyThere : RoomRefusal.None, true),
             ConferenceAct.Host => (whom.Standing is PersonStanding.None or PersonStanding.Removed ? RoomRefusal.NobodyThere : RoomRefusal.None, !whom.IsHost),
@@ -219,7 +273,11 @@ internal sealed class Conference : IRoomRules
                 break;
             case ConferenceAct.End:
                 _hasEnded = true;
-                foreach (var person in _people.Values.Where(p => p.Standing is PersonStanding.Here or PersonStanding.Waiting).ToList()) Set(person.As(PersonStanding.Welcome, seq));
+                foreach (var person in _people.Values.Where(p => p.Standing != PersonStanding.Removed).ToList())
+                {
+                    var after = person.Standing == PersonStanding.Welcome ? person : person.As(PersonStanding.Welcome, seq);
+                    Set(after with { ReadsFrom = ReadsFrom(person.Name), ReadsAfterEnd = person.Standing != PersonStanding.Waiting });
+                }
                 break;
             case ConferenceAct.Lock or ConferenceAct.Unlock:
                 _isLocked = did.Act == ConferenceAct.Lock;
@@ -228,6 +286,7 @@ internal sealed class Conference : IRoomRules
                 _isPinned = did.Act == ConferenceAct.Pin;
                 break;
             case ConferenceAct.Admit:
+            case ConferenceAct.Invite when whom.Standing != PersonStanding.Welcome:
                 Set((_plan.HasLobby ? whom with { ReadsFrom = seq } : LetIn(whom, seq)).As(PersonStanding.Welcome, seq));
                 break;
             case ConferenceAct.Remove:
@@ -268,7 +327,7 @@ internal sealed class Conference : IRoomRules
         if (person.Standing == PersonStanding.Waiting) _waiting += by;
     }
 
-    /// <summary>At most 2,000 are here or wait, so there is always one; a host is the last to be forgotten.</summary>
+    /// <summary>At most 2,100 are here or wait, so there is always one; a host is the last to be forgotten.</summary>
     private void ForgetOne() =>
         Forget(_people.Values.Where(p => p.Standing is PersonStanding.Welcome or PersonStanding.Removed).OrderBy(p => p.IsHost).ThenBy(p => p.Since).First().Name);
 }

@@ -6,7 +6,7 @@ public enum ConferenceAct
     /// <summary>A host opens the conference early.</summary>
     Start,
 
-    /// <summary>A host ends the conference permanently for everyone.</summary>
+    /// <summary>A host ends the meeting for everyone. Scheduling the conference again begins a new one.</summary>
     End,
 
     /// <summary>A host keeps new users out; earlier participants may return.</summary>
@@ -47,4 +47,7 @@ public enum ConferenceAct
 
     /// <summary>A host allows audio and video to move to another node again.</summary>
     Unpin,
+
+    /// <summary>A host invites a user, who finds it among their rooms and need not wait in the lobby or for the start.</summary>
+    Invite,
 }

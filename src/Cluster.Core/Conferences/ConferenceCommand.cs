@@ -9,12 +9,24 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
     /// <summary>Makes the conference, with the user its host, who is not in it yet.</summary>
     public sealed record Schedule(string User, ConferencePlan Plan) : ConferenceCommand(User)
     {
+        /// <summary>All members can replay a second meeting, so a host may open a conference that has ended.</summary>
+        public bool MayReopen { get; init; }
+
         /// <inheritdoc />
         public override uint Mark => MarkOf("schedule");
 
         public override CommandIntent? Intent => CommandIntent.Create;
 
         public override Rejection? Validate(RoomKind kind) => Plan.Fault() is { } fault ? Rejection.Invalid("plan", fault) : null;
+    }
+
+    /// <summary>Moves the start; null for at once.</summary>
+    public sealed record Reschedule(string User, DateTimeOffset? Starts) : ConferenceCommand(User)
+    {
+        public override uint Mark => MarkOf("reschedule", number: Starts?.ToUnixTimeMilliseconds() ?? 0);
+
+        public override Rejection? Validate(RoomKind kind) =>
+            new ConferencePlan { Starts = Starts }.Fault() is { } fault ? Rejection.Invalid("starts", fault) : null;
     }
 
     /// <summary>Does something in it.</summary>
@@ -28,6 +40,8 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
         public override uint Mark => MarkOf("do", whom: Whom, number: ((long)Act << 8) + (long)Sends);
 
         public override int TextLength => Whom.Length;
+
+        public override string? Capability => Act == ConferenceAct.Invite ? ConferenceWire.Capability : null;
 
         public override Rejection? Validate(RoomKind kind) =>
             !Enum.IsDefined(Act) ? Rejection.OutOfRange("act", "There is no such act.")

@@ -9,7 +9,7 @@ public enum ConferenceEntryKind
     /// <summary>The user made the conference by joining it.</summary>
     Created,
 
-    /// <summary>The user scheduled the conference.</summary>
+    /// <summary>The user scheduled the conference, scheduled it again, or moved its start.</summary>
     Scheduled,
 
     /// <summary>The user waits to be let in.</summary>
@@ -29,6 +29,9 @@ public enum ConferenceEntryKind
 
     /// <summary>Its audio and video go over <see cref="ConferenceEntry.Node"/> from now on. There is no user.</summary>
     Placed,
+
+    /// <summary>The user deleted the message <see cref="ConferenceEntry.Of"/>.</summary>
+    Deleted,
 }
 
 /// <summary>An event in a conference.</summary>
@@ -63,6 +66,12 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
         init => DataText = CustomData.TextOf(value);
     }
 
+    /// <summary>With <see cref="ConferenceEntryKind.Deleted"/>: the message's sequence number.</summary>
+    public long Of { get; init; }
+
+    /// <summary>Whether it is a message that was deleted since.</summary>
+    public bool IsDeleted { get; init; }
+
     private string DataText { get; init; } = "";
 
     internal static ConferenceEntry From(RoomItem item)
@@ -70,7 +79,8 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
         var entry = new ConferenceEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), KindOf(item.Event), item.Event.User);
         return item.Event switch
         {
-            SaidEvent said => entry with { Text = said.Text, Type = said.Type, DataText = said.Data },
+            SaidEvent said => entry with { Text = said.Text, Type = said.Type, DataText = said.Data, IsDeleted = said.IsDeleted },
+            DeletedEvent deleted => entry with { Of = deleted.Of },
             ConferenceEvent.Did did => entry with { Act = did.Act, Whom = did.Whom, Sends = did.Sends },
             ConferenceEvent.Placed(var media) => entry with { Node = media.Node, Text = media.Reason },
             _ => entry,
@@ -84,6 +94,7 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
         LeftEvent => ConferenceEntryKind.Left,
         SaidEvent => ConferenceEntryKind.Said,
         ConferenceEvent.Scheduled => ConferenceEntryKind.Scheduled,
+        DeletedEvent => ConferenceEntryKind.Deleted,
         ConferenceEvent.Waits => ConferenceEntryKind.Waits,
         ConferenceEvent.Placed => ConferenceEntryKind.Placed,
         _ => ConferenceEntryKind.Did,

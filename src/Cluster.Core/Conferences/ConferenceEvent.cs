@@ -5,7 +5,7 @@ namespace ActorCluster.Conferences;
 /// <summary>What happened in a conference beside what happens in any room.</summary>
 internal abstract record ConferenceEvent(string User) : RoomEvent(User)
 {
-    /// <summary>It exists, with the user its host.</summary>
+    /// <summary>It exists, with the user its host. A later one begins a new meeting after the end, or else changes the plan.</summary>
     public sealed record Scheduled(string User, ConferencePlan Plan) : ConferenceEvent(User)
     {
         public override string Kind => "scheduled";

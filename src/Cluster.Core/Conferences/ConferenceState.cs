@@ -7,7 +7,7 @@ namespace ActorCluster.Conferences;
 /// <param name="Plan">What it is to be like.</param>
 /// <param name="IsStarted">A host has opened it.</param>
 /// <param name="IsLocked">No stranger may come in.</param>
-/// <param name="HasEnded">For good.</param>
+/// <param name="HasEnded">Until a host schedules it again.</param>
 /// <param name="People">Whom it knows, the earliest first.</param>
 /// <param name="Media">Where its audio and video are.</param>
 internal sealed record ConferenceState(
@@ -16,6 +16,9 @@ internal sealed record ConferenceState(
 {
     /// <inheritdoc cref="Conference.IsPinned" />
     public bool IsPinned { get; init; }
+
+    /// <summary>The event that opened it again; 0 in its first meeting.</summary>
+    public long MeetingFrom { get; init; }
 }
 
 internal static class ConferenceStandings

@@ -4,7 +4,7 @@ namespace ActorCluster.Conferences;
 /// <param name="Seq">The sequence number of the last event included.</param>
 /// <param name="Plan">The conference's settings.</param>
 /// <param name="IsLocked">Whether new users are kept out.</param>
-/// <param name="HasEnded">Whether the conference has ended permanently.</param>
+/// <param name="HasEnded">Whether the conference has ended, and was not scheduled again.</param>
 /// <param name="People">The participants, the earliest first.</param>
 /// <param name="Waiting">Names of those who wait to be let in, the earliest first.</param>
 /// <param name="Hosts">Names of its hosts, whether they are in it or not.</param>

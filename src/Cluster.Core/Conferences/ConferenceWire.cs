@@ -8,12 +8,20 @@ namespace ActorCluster.Conferences;
 /// <summary>Bytes of what conferences keep and say, by <c>conferences.proto</c>.</summary>
 internal sealed class ConferenceWire : IRoomCodec
 {
+    /// <summary>A node knows later meetings, moved starts, invitations, deleted messages and changes of device.</summary>
+    public const string Capability = "actorcluster:meetings";
+
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<ConferenceCommand.Schedule>(
             4, "Schedule",
-            schedule => new() { Plan = ToWire(schedule.Plan).ToByteString() },
-            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan))));
+            schedule => new() { Plan = ToWire(schedule.Plan).ToByteString(), Off = schedule.MayReopen },
+            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan))) { MayReopen = wire.Off });
+        codecs.Command<ConferenceCommand.Reschedule>(
+            21, "Reschedule",
+            moved => new() { Plan = ToWire(new ConferencePlan { Starts = moved.Starts }).ToByteString() },
+            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan)).Starts),
+            Capability);
         codecs.Command<ConferenceCommand.Do>(
             5, "Do",
             action => new() { Deed = ToWire(action.Act, action.Whom, action.Sends).ToByteString() },
@@ -67,6 +75,7 @@ internal sealed class ConferenceWire : IRoomCodec
     private static Wire.State ToWire(ConferenceState state)
     {
         var wire = new Wire.State { MadeBy = state.MadeBy, Plan = ToWire(state.Plan), IsStarted = state.IsStarted, IsLocked = state.IsLocked, HasEnded = state.HasEnded, Media = ToWire(state.Media), IsPinned = state.IsPinned };
+        wire.MeetingFrom = state.MeetingFrom;
         foreach (var person in state.People)
         {
             wire.People.Add(new Wire.State.Types.Person
@@ -80,6 +89,10 @@ internal sealed class ConferenceWire : IRoomCodec
                 Sends = (int)person.Sends,
                 IsAttended = person.IsAttended,
                 ReadsFrom = person.ReadsFrom,
+                Device = person.Device,
+                IsAdmin = person.IsAdmin,
+                ComesMuted = person.ComesMuted,
+                ReadsAfterEnd = person.ReadsAfterEnd,
             });
         }
         return wire;
@@ -91,8 +104,17 @@ internal sealed class ConferenceWire : IRoomCodec
         wire.IsStarted,
         wire.IsLocked,
         wire.HasEnded,
-        [.. wire.People.Select(p =>
-            new Person(p.Name, (PersonStanding)p.Standing, p.Since, p.IsHost, p.IsMuted, p.HasHandUp, (MediaKinds)p.Sends, p.IsAttended) { ReadsFrom = p.ReadsFrom })],
+        [.. wire.People.Select(From)],
         From(wire.Media))
-    { IsPinned = wire.IsPinned };
+    { IsPinned = wire.IsPinned, MeetingFrom = wire.MeetingFrom };
+
+    private static Person From(Wire.State.Types.Person wire) =>
+        new(wire.Name, (PersonStanding)wire.Standing, wire.Since, wire.IsHost, wire.IsMuted, wire.HasHandUp, (MediaKinds)wire.Sends, wire.IsAttended)
+        {
+            ReadsFrom = wire.ReadsFrom,
+            Device = wire.Device,
+            IsAdmin = wire.IsAdmin,
+            ComesMuted = wire.ComesMuted,
+            ReadsAfterEnd = wire.ReadsAfterEnd,
+        };
 }

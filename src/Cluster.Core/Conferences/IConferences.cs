@@ -4,14 +4,14 @@ namespace ActorCluster.Conferences;
 
 /// <summary>Provides access to the cluster's conferences, on whichever node they run. Thread-safe.</summary>
 /// <remarks>
-/// Conference and user names have 1 to 64 characters and no control characters; a conference name can be used only once. Each
+/// Conference and user names have 1 to 64 characters and no control characters. Each
 /// call ends with a reply, whose effect is on stable storage, or with a <see cref="ChatRoomException"/> that says whether the
 /// command may have taken effect. Cancelling stops only the wait.
 /// </remarks>
 public interface IConferences
 {
-    /// <summary>Creates a conference with the user as its host.</summary>
-    /// <returns>The conference's first sequence number; rejected if the name was already used.</returns>
+    /// <summary>Creates a conference with the user as its host. For a host of one that has ended, it begins a new meeting.</summary>
+    /// <returns>The meeting's first sequence number; rejected if the name is in use.</returns>
     /// <exception cref="ChatRoomException">No reply arrived.</exception>
     /// <exception cref="ArgumentException">A name or the plan is invalid.</exception>
     Task<RoomReply> ScheduleAsync(string conference, string host, ConferencePlan? plan = null, CancellationToken cancel = default);
@@ -69,5 +69,17 @@ public interface IConferences
     /// <summary>Posts a message of the server, which has no user, to the conference's chat.</summary>
     /// <returns>The message's sequence number; rejected if the conference does not exist or has ended.</returns>
     Task<RoomReply> PostSystemMessageAsync(string conference, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
+        throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+
+    /// <summary>Moves the start of a conference, on behalf of a host; null opens it at once.</summary>
+    /// <returns>The sequence number of the change, or 0 if nothing changed.</returns>
+    /// <inheritdoc cref="ScheduleAsync" path="/exception" />
+    Task<RoomReply> RescheduleAsync(string conference, string host, DateTimeOffset? starts, CancellationToken cancel = default) =>
+        throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+
+    /// <summary>Deletes a message of its chat, also after the end. Users can delete their own messages, and hosts any.</summary>
+    /// <returns>The sequence number of the change; rejected if there is no such message or the user may not.</returns>
+    /// <inheritdoc cref="ScheduleAsync" path="/exception" />
+    Task<RoomReply> DeleteAsync(string conference, string user, long seq, CancellationToken cancel = default) =>
         throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 }

@@ -34,6 +34,22 @@ internal sealed record Person(
     /// <summary>The event that ended the person's wait, and the first that they may read; 0 where none is recorded.</summary>
     public long ReadsFrom { get; init; }
 
-    /// <summary>As he stands after an event; whoever is not in it sends nothing and has no hand up.</summary>
-    public Person As(PersonStanding standing, long since) => new(Name, standing, since, IsHost && standing != PersonStanding.Removed) { ReadsFrom = ReadsFrom };
+    /// <inheritdoc cref="Rooms.JoinCommand.Device" />
+    public ulong Device { get; init; }
+
+    /// <summary>Joined as an administrator, whom only administrators remove.</summary>
+    public bool IsAdmin { get; init; }
+
+    /// <summary>Was muted when they left, and is muted again when they come back.</summary>
+    public bool ComesMuted { get; init; }
+
+    /// <summary>Was in it, or free to come in, when it ended.</summary>
+    public bool ReadsAfterEnd { get; init; }
+
+    /// <summary>The person after an event; one who is not in it sends nothing and has no hand up.</summary>
+    public Person As(PersonStanding standing, long since) => new(Name, standing, since, IsHost && standing != PersonStanding.Removed)
+    {
+        ReadsFrom = ReadsFrom,
+        ComesMuted = standing != PersonStanding.Here && (IsMuted || ComesMuted),
+    };
 }

@@ -14,13 +14,10 @@ internal sealed class FeedCursor(StoreLine line, string name)
     public static Task CreateAsync(StoreSession db, StoreAddress store, string name, bool fromBeginning) => db.RunAsync(
         $"""
         INSERT INTO {store.Table(RoomSchema.FeedCursors)}(name, position, seen_at)
-        VALUES(@name, coalesce((
-            SELECT ordering FROM {store.Table(JournalSchema.Journal)}
-            WHERE {(fromBeginning ? "FALSE" : "TRUE")} AND {store.Sql.Position}(persistence_id, @temporary) <> 1
-            ORDER BY ordering DESC LIMIT 1), 0), {store.Sql.NowMs})
+        VALUES(@name, coalesce(({(fromBeginning ? "0" : JournalPositions.Newest(store, RoomJournal.ProbePrefix))}), 0), {store.Sql.NowMs})
         ON CONFLICT (name) DO NOTHING
         """,
-        ("name", name), ("temporary", RoomJournal.ProbePrefix));
+        ("name", name));
 
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
     public Task<long> LoadAsync() => line.WriteAsync(async db =>

@@ -17,11 +17,7 @@ internal readonly record struct FeedRow(long Position, long Created, string? Roo
 }
 
 /// <summary>Reads the journal in the order of its positions, and never passes one that a transaction may still fill. One call at a time.</summary>
-/// <remarks>
-/// PostgreSQL assigns a position before the commit, so a missing one may be a commit that is late, or one that failed. A writer holds its
-/// lock on the table from before it takes a position until its rows are visible. So once all transactions have ended that held that lock
-/// after a position was visible, nothing can appear below it. This needs no timeout, and nothing of the writers.
-/// </remarks>
+/// <remarks><see cref="JournalPositions"/> explains when a missing position is final.</remarks>
 internal sealed class FeedReader(StoreAddress store)
 {
     public const int RowsMax = 5_000;
@@ -86,13 +82,5 @@ internal sealed class FeedReader(StoreAddress store)
             return rows;
         });
 
-    private Task<List<string>> WritersAsync() => _reader.ReadAsync(
-        new StoreStatement(
-            """
-            SELECT virtualtransaction FROM pg_locks
-            WHERE relation = to_regclass(@journal) AND mode = 'RowExclusiveLock'
-                AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
-            """,
-            ("journal", _journal)),
-        row => row.GetString(0));
+    private Task<List<string>> WritersAsync() => JournalPositions.WritersAsync(store, _reader);
 }

@@ -131,6 +131,24 @@ internal sealed class FileStore(StoreAddress store, Func<long>? oldest = null) :
         return overdue.Count;
     }
 
+    /// <summary>The next of a user's whole files after an id, but for those of expired messages.</summary>
+    /// <exception cref="HostException">The store does not answer.</exception>
+    public Task<List<RoomFile>> OfUserAsync(string user, string after) => ReadAsync(
+        $"""
+        SELECT id, name, type, bytes FROM {_files} f WHERE user_name = @user AND id > @after AND (f.message = 0 OR EXISTS (
+            SELECT 1 FROM {_journal} j WHERE j.persistence_id = f.room AND j.sequence_number = f.message AND {_kept} AND j.created >= @oldest))
+        ORDER BY id LIMIT {OverdueMax}
+        """,
+        FileOf, ("user", user), ("after", after), ("oldest", oldest?.Invoke() ?? 0));
+
+    /// <summary>Removes a user's files, and the contents of all files whose messages were deleted.</summary>
+    /// <exception cref="HostException">The store does not answer.</exception>
+    public async Task DropAllOfAsync(string user, CancellationToken stop)
+    {
+        await WriteAsync($"DELETE FROM {_files} WHERE user_name = @user", ("user", user)).ConfigureAwait(false);
+        while (await TidyAsync().ConfigureAwait(false) == OverdueMax) stop.ThrowIfCancellationRequested();
+    }
+
     /// <summary>Does so by itself from now on, until it is disposed. Several nodes may.</summary>
     public void KeepTidy() => _clock = new Timer(_ => _ = QuietlyAsync(TidyAsync), null, FirstTidying, TidyEvery);
 
@@ -156,30 +174,19 @@ internal sealed class FileStore(StoreAddress store, Func<long>? oldest = null) :
 
     private static long UnixMs(TimeSpan ago) => (DateTimeOffset.UtcNow - ago).ToUnixTimeMilliseconds();
 
-    private Task<List<T>> ReadAsync<T>(string sql, Func<DbDataReader, T> read, params (string Name, object Value)[] values) => Told(_reader.ReadAsync(new StoreStatement(sql, values), read));
+    private Task<List<T>> ReadAsync<T>(string sql, Func<DbDataReader, T> read, params (string Name, object Value)[] values) =>
+        HostException.OfStoreAsync(() => _reader.ReadAsync(new StoreStatement(sql, values), read));
 
     private async Task WriteAsync(string sql, params (string Name, object Value)[] values)
     {
         using var limit = new CancellationTokenSource(Patience);
         var work = _writer.Value.WriteAsync(new StatementWork(sql, values, limit.Token));
-        await Told(Done()).ConfigureAwait(false);
+        await HostException.OfStoreAsync(Done).ConfigureAwait(false);
 
         async Task<bool> Done()
         {
             await work.WaitAsync(limit.Token).ConfigureAwait(false);
             return true;
-        }
-    }
-
-    private static async Task<T> Told<T>(Task<T> work)
-    {
-        try
-        {
-            return await work.ConfigureAwait(false);
-        }
-        catch (Exception e) when (e is DbException or IOException or TimeoutException or OperationCanceledException or ObjectDisposedException)
-        {
-            throw HostException.OfStore(e);
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using ActorCluster.Lifecycle;
 using ActorCluster.Storage;
 
@@ -43,6 +44,19 @@ internal sealed class HostException(HostFailure kind, string message) : Exceptio
     public static HostException OfStore(Exception cause) => StoreErrors.Permanent(cause) is { } why
         ? new HostException(HostFailure.Faulted, why)
         : new HostException(HostFailure.StoreUnavailable, $"The database is unavailable: {cause.Message}");
+
+    /// <summary>Runs work on the database, and throws its failures as this exception.</summary>
+    public static async Task<T> OfStoreAsync<T>(Func<Task<T>> work)
+    {
+        try
+        {
+            return await work().ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is DbException or IOException or TimeoutException or OperationCanceledException or ObjectDisposedException)
+        {
+            throw OfStore(cause);
+        }
+    }
 
     /// <summary>Awaits a call as a readiness probe; null if it was answered.</summary>
     public static async Task<ProbeFailure?> ProbeAsync(Task call)

@@ -43,23 +43,29 @@ internal interface IRoomHost
     /// <exception cref="InvalidDataException">An item was written by a newer release; the message says so, and the fix.</exception>
     Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit);
 
-    /// <summary>A person's rooms and conferences, and those that they are invited to; null: the database is unavailable.</summary>
-    Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user);
-
-    /// <summary>Messages with a text in all rooms of a person, the newest first; null: the database is unavailable.</summary>
-    Task<IReadOnlyList<(string Room, RoomItem Item)>?> SearchAsync(string user, string text, int limit);
-
-    /// <summary>Messages with a text in one room, the newest first, and before which sequence to go on (0: that was all); null: the database is unavailable.</summary>
-    Task<(IReadOnlyList<RoomItem> Found, long Before)?> SearchAsync(string room, string text, long before, long from, int limit);
+    /// <summary>As <see cref="OwnRooms.OfAsync"/>, with exact counts; null: the database is unavailable.</summary>
+    Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0);
 
     /// <summary>Members of a room behind a name, by name; null: the database is unavailable.</summary>
-    Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit);
+    Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false);
+
+    /// <summary>Whom a user has blocked; only <paramref name="other"/>, if that is given. Null: the database is unavailable.</summary>
+    Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "");
+
+    /// <summary>Takes a conversation off a user's list until it has a later event; false: the database is unavailable.</summary>
+    Task<bool> HideAsync(string room, string user, long upTo);
+
+    /// <summary>Tells a user's connections that their list of rooms has changed. It may get lost.</summary>
+    void Notice(string user);
 
     /// <summary>A chat room's description, or none if it does not exist; null: the database is unavailable.</summary>
     Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room);
 
     /// <summary>The chat rooms after a key; null: the database is unavailable.</summary>
     Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit);
+
+    /// <summary>The public rooms after a name; null: the database is unavailable.</summary>
+    Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit);
 
     /// <summary>The stored display names of those users who have one; null: the database is unavailable.</summary>
     Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users);
@@ -73,7 +79,7 @@ internal interface IRoomHost
     /// <summary>Tells those who follow the room that a member writes something. It may get lost.</summary>
     void Type(string room, string user);
 
-    /// <summary>Called with a user who is connected here and whose list of rooms has changed by what somebody else did. It may get lost.</summary>
+    /// <summary>Called with a user who is connected here and whose list of rooms has changed. It may get lost.</summary>
     event Action<string>? RoomsChanged;
 
     /// <summary>The store may have lost commits: nothing that was read from it, or sent to clients, can be relied on.</summary>

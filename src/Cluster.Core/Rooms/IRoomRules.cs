@@ -15,6 +15,9 @@ internal interface IRoomRules
     /// <summary>Nobody speaks in it.</summary>
     bool IsClosed => false;
 
+    /// <summary>It has ended, and the user may still read its history.</summary>
+    bool ReadsAfterEnd(string user) => false;
+
     /// <summary>Decides, changes nothing.</summary>
     RoomDecision Decide(RoomCommand command, long nowUnixMs);
 

@@ -8,13 +8,17 @@ namespace ActorCluster.Rooms;
 /// <summary>Who is in which room, from the store: no room is woken for it. Thread-safe.</summary>
 internal sealed class OwnRooms
 {
-    /// <summary>Most rooms in one list; those come first in which something happened last.</summary>
+    /// <summary>Most rooms in one page.</summary>
     public const int RoomsMax = 1_000;
+
+    /// <summary>Most rooms of one user that a search covers.</summary>
+    public const int SearchedMax = 10_000;
 
     private readonly StoreReader _reader;
     private readonly Func<long> _oldest;
     private readonly string _rooms;
     private readonly string _members;
+    private readonly string _joined;
 
     public OwnRooms(StoreAddress store, StoreReader reader, Func<long> oldest)
     {
@@ -29,19 +33,35 @@ internal sealed class OwnRooms
             LEFT JOIN {journal} r ON r.persistence_id = m.room AND r.sequence_number = (
                 SELECT sequence_number FROM {journal} WHERE persistence_id = m.room AND sequence_number >= m.read_to AND created >= @oldest
                 ORDER BY sequence_number LIMIT 1)
-            WHERE m.user_name = @user ORDER BY h.created DESC LIMIT {RoomsMax}
+            LEFT JOIN {store.Table(RoomSchema.Hidden)} x ON x.user_name = m.user_name AND x.room = m.room
+            WHERE m.user_name = @user AND (x.up_to IS NULL OR x.up_to < h.sequence_number)
+            ORDER BY m.since > 0 DESC, h.created DESC, m.room LIMIT {RoomsMax + 1} OFFSET @skip
             """;
-        _members = $"SELECT user_name, since, role FROM {members} WHERE room = @room AND since > 0 AND user_name > @behind ORDER BY user_name LIMIT @limit";
+        _joined = $"SELECT room, since FROM {members} WHERE user_name = @user AND since > 0 LIMIT {SearchedMax}";
+        _members = $"SELECT user_name, since, role FROM {members} WHERE room = @room AND (since = 0) = @invited AND user_name > @behind ORDER BY user_name LIMIT @limit";
     }
 
-    /// <summary>A person's rooms and conferences, and those that he is invited to.</summary>
+    /// <summary>A person's rooms and conferences, and those that they are invited to.</summary>
+    /// <returns>Memberships first, so that invitations never displace them, each by activity. One more than a page if there are more.</returns>
     /// <exception cref="DbException">The store does not answer.</exception>
-    public Task<List<OwnRoom>> OfAsync(string user) => _reader.ReadAsync(new StoreStatement(_rooms, ("user", user), ("oldest", _oldest())), Room);
+    public Task<List<OwnRoom>> OfAsync(string user, long skip = 0) =>
+        _reader.ReadAsync(new StoreStatement(_rooms, ("user", user), ("oldest", _oldest()), ("skip", skip)), Room);
 
-    /// <summary>Members of a room behind a name, by name.</summary>
+    /// <summary>The chat rooms of which a user is a member, by the ids of their journals, each with the first event that the user may read.</summary>
     /// <exception cref="DbException">The store does not answer.</exception>
-    public Task<List<RoomMember>> MembersAsync(string room, string behind, int limit) => _reader.ReadAsync(
-        new StoreStatement(_members, ("room", RoomJournal.IdOf(room)), ("behind", behind), ("limit", limit)), row => new RoomMember(row.GetString(0), row.GetInt64(1), (RoomRole)row.GetInt32(2)));
+    public async Task<Dictionary<string, long>> ReadableAsync(string user)
+    {
+        var rows = await _reader.ReadAsync(new StoreStatement(_joined, ("user", user)), row => (Id: row.GetString(0), Since: row.GetInt64(1))).ConfigureAwait(false);
+        return rows.Select(row => (row.Id, Access: RoomAccess.Of(new OwnRoom(RoomJournal.RoomOf(row.Id), row.Since, RoomRole.Member))))
+            .Where(room => room.Access.IsMember)
+            .ToDictionary(room => room.Id, room => room.Access.From);
+    }
+
+    /// <summary>Members of a room, or those invited to it, behind a name, by name.</summary>
+    /// <exception cref="DbException">The store does not answer.</exception>
+    public Task<List<RoomMember>> MembersAsync(string room, string behind, int limit, bool invited = false) => _reader.ReadAsync(
+        new StoreStatement(_members, ("room", RoomJournal.IdOf(room)), ("behind", behind), ("limit", limit), ("invited", invited)),
+        row => new RoomMember(row.GetString(0), row.GetInt64(1), (RoomRole)row.GetInt32(2)));
 
     private static OwnRoom Room(DbDataReader row)
     {

@@ -224,8 +224,9 @@ internal abstract partial class RoomActor : UntypedPersistentActor
         var pending = new PendingReply(_memory.Head, asker, new RoomAnswer(call.Number, turn.Reply, null, turn.Failure));
         if (turn.Stored is { } stored)
         {
-            _pending.Enqueue(pending with { WritesText = stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent });
-            Write(stored, now, message);
+            _pending.Enqueue(pending with { WritesText = stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent or BlockedEvent });
+            if (turn.Several is null) Write(stored, now, message);
+            else foreach (var each in turn.Several) Write(each, now);
         }
         else if (turn.IsSure) AnswerOnceWritten(pending);
         else AnswerOnceSure(pending);

@@ -8,7 +8,9 @@ namespace ActorCluster.Rooms;
 /// <summary>Describes and lists chat rooms from the database, without waking them. Thread-safe.</summary>
 internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
 {
-    private static readonly string[] s_prefixes = ["room/", "private/", "direct/"];
+    private const string Public = "room/";
+
+    private static readonly string[] s_prefixes = [Public, "private/", "direct/"];
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
@@ -18,21 +20,27 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
 
     /// <summary>The rooms after a key, in the database's sort order.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task<List<RoomInfo>> ListAsync(string after, int limit)
+    public Task<List<RoomInfo>> ListAsync(string after, int limit) => ListAsync(after.Length == 0 ? "" : RoomJournal.IdOf(after), limit, s_prefixes);
+
+    /// <summary>The same for public rooms.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public Task<List<RoomInfo>> ListPublicAsync(string after, int limit) => ListAsync(Public + after, limit, [Public]);
+
+    private static bool Has(string id, string prefix) => id.StartsWith(prefix, StringComparison.Ordinal);
+
+    private async Task<List<RoomInfo>> ListAsync(string last, int limit, string[] prefixes)
     {
         var rooms = new List<string>();
-        for (var last = after.Length == 0 ? "" : RoomJournal.IdOf(after); rooms.Count < limit;)
+        while (rooms.Count < limit)
         {
             var ids = await IdsAsync(last, limit).ConfigureAwait(false);
-            rooms.AddRange(ids.Where(IsChatRoom));
-            if (ids.Count < limit) break;
+            rooms.AddRange(ids.Where(id => prefixes.Any(prefix => Has(id, prefix)) && !Has(id, RoomJournal.ProbePrefix)));
+            // Public rooms sort last of ours. What follows them are the application's actors, of which there may be millions.
+            if (ids.Count < limit || (prefixes is [Public] && !ids.Exists(id => Has(id, Public)))) break;
             last = ids[^1];
         }
         return await DescribeAsync([.. rooms.Take(limit)]).ConfigureAwait(false);
     }
-
-    private static bool IsChatRoom(string id) =>
-        s_prefixes.Any(prefix => id.StartsWith(prefix, StringComparison.Ordinal)) && !id.StartsWith(RoomJournal.ProbePrefix, StringComparison.Ordinal);
 
     /// <summary>Steps through the index, so long histories cost nothing. The application's own persistent actors are among them.</summary>
     private Task<List<string>> IdsAsync(string after, int limit) => reader.ReadAsync(

@@ -9,4 +9,16 @@ internal sealed record RoomCharter(bool IsOwned, bool IsClosed, IReadOnlyList<st
 {
     /// <summary>As rooms were before there were owners.</summary>
     public static readonly RoomCharter None = new(false, false, [], []);
+
+    /// <summary>Who invited each of <see cref="Invited"/>; empty where a snapshot does not say.</summary>
+    public IReadOnlyList<string> InvitedBy { get; init; } = [];
+
+    /// <summary>Who left as a guest, and comes back as one.</summary>
+    public IReadOnlyList<string> FormerGuests { get; init; } = [];
+
+    /// <summary>Who left the room without an owner, and may take it back; empty for nobody.</summary>
+    public string LastOwner { get; init; } = "";
+
+    /// <summary>The users of a conversation who have blocked the other.</summary>
+    public IReadOnlyList<string> Blockers { get; init; } = [];
 }

@@ -8,6 +8,18 @@ namespace ActorCluster.Rooms;
 /// <param name="KnownSeq">Without an event: the sequence that answers the command.</param>
 internal readonly record struct RoomDecision(RoomEvent? Event, RoomRefusal Refusal = RoomRefusal.None, long KnownSeq = 0)
 {
+    /// <summary>Recorded before <see cref="Event"/>, in the same commit; null for none.</summary>
+    public RoomEvent? First { get; init; }
+
+    /// <summary>
+    /// Recorded after it, in the same commit; null for none. Stored events replay as they always did, so a new rule states its
+    /// consequences as further events.
+    /// </summary>
+    public IReadOnlyList<RoomEvent>? Then { get; init; }
+
+    /// <summary>With <see cref="RoomRefusal.Waiting"/>: nobody is there who could admit the user.</summary>
+    public bool IsHostAway { get; init; }
+
     public static implicit operator RoomDecision(RoomRefusal refusal) => new(null, refusal);
 
     public static implicit operator RoomDecision(RoomEvent? happened) => new(happened);

@@ -35,6 +35,9 @@ public enum RoomEntryKind
 
     /// <summary>The user gave the room <see cref="RoomEntry.Type"/> and <see cref="RoomEntry.Data"/>.</summary>
     DataSet,
+
+    /// <summary>The user blocked the other user of a conversation, or with <see cref="RoomEntry.IsOff"/> ended that.</summary>
+    Blocked,
 }
 
 /// <summary>An event in a room.</summary>

@@ -36,3 +36,8 @@ public sealed record RoomInfo(string Room)
 /// <param name="User">The user's id.</param>
 /// <param name="Role">The user's role in the room.</param>
 public sealed record MemberRole(string User, RoomRole Role);
+
+/// <summary>A page of the directory of public rooms.</summary>
+/// <param name="Rooms">By name, in the database's sort order, without their data.</param>
+/// <param name="Next">Continues with the next page; empty if this is the last. A page may be short and not the last.</param>
+public sealed record DirectoryPage(IReadOnlyList<RoomInfo> Rooms, string Next);

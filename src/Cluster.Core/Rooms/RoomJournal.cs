@@ -27,15 +27,17 @@ internal sealed class RoomJournal : IDisposable
     public RoomJournal(StoreAddress store, TimeSpan age = default)
     {
         OldestTicks = () => age > TimeSpan.Zero ? (TimeProvider.System.GetUtcNow() - age).UtcTicks : 0;
+        Store = store;
         Health = store.Health;
         Snapshots = new SnapshotRows(store);
         _reader = new StoreReader(store);
         Rows = new RoomRows(store);
         Lists = new OwnRooms(store, _reader, OldestTicks);
-        Search = new RoomSearch(store, _reader, OldestTicks);
         Files = new FileStore(store, OldestTicks);
         Catalog = new RoomCatalog(store, _reader);
         Names = new DisplayNames(store, _reader);
+        Conversations = new Conversations(store, _reader);
+        Unread = new UnreadCounts(store, _reader, Names, OldestTicks);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
         _read = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND sequence_number > @after AND {kept} ORDER BY sequence_number LIMIT @limit";
@@ -51,6 +53,8 @@ internal sealed class RoomJournal : IDisposable
     /// <summary>When the oldest event that may be read was written.</summary>
     public Func<long> OldestTicks { get; }
 
+    public StoreAddress Store { get; }
+
     public StoreHealth Health { get; }
 
     public SnapshotRows Snapshots { get; }
@@ -64,15 +68,16 @@ internal sealed class RoomJournal : IDisposable
     /// <summary>Who is in which room.</summary>
     public OwnRooms Lists { get; }
 
-    /// <summary>Messages by their text.</summary>
-    public RoomSearch Search { get; }
-
     /// <summary>What messages carry.</summary>
     public FileStore Files { get; }
 
     public RoomCatalog Catalog { get; }
 
     public DisplayNames Names { get; }
+
+    public Conversations Conversations { get; }
+
+    public UnreadCounts Unread { get; }
 
     /// <summary>How often the store went back, as far as this node knows; rooms that knew it before begin anew.</summary>
     public int Losses => Volatile.Read(ref _losses);

@@ -31,6 +31,9 @@ internal static class RoomKey
     /// <summary>Both people of a conversation; one name where somebody talks to himself.</summary>
     public static IReadOnlyList<string> PeopleOf(string directKey) => [.. directKey[1..].Split(Between).Distinct(StringComparer.Ordinal)];
 
+    /// <summary>The other user of a conversation; the same one in a note to oneself.</summary>
+    public static string OtherOf(string directKey, string user) => PeopleOf(directKey).FirstOrDefault(one => one != user) ?? user;
+
     /// <summary>For messages to people: "room raku", "conference standup"; at the beginning of a sentence with a capital.</summary>
     public static string Describe(string key, bool asBeginning = false)
     {

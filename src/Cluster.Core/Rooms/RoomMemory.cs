@@ -7,7 +7,11 @@ namespace ActorCluster.Rooms;
 /// <param name="Reply">The answer, null where there is a failure.</param>
 /// <param name="Failure">Why there is none.</param>
 /// <param name="IsSure">The answer stays true whatever another owner of the room may have written meanwhile.</param>
-internal readonly record struct RoomTurn(StoredEvent? Stored, RoomReply? Reply, RoomFailure? Failure = null, bool IsSure = false);
+internal readonly record struct RoomTurn(StoredEvent? Stored, RoomReply? Reply, RoomFailure? Failure = null, bool IsSure = false)
+{
+    /// <summary>All events of a decision that has several, in order; otherwise null.</summary>
+    public IReadOnlyList<StoredEvent>? Several { get; init; }
+}
 
 /// <summary>What a room's owner holds in memory: the room, the commands that it has executed, and how far both are. Knows no actor, clock or store.</summary>
 /// <remarks>Not thread-safe. It runs ahead of the journal: whoever uses it answers nobody before <see cref="Head"/> as of that turn is written.</remarks>
@@ -58,16 +62,29 @@ internal sealed class RoomMemory(IRoomRules rules)
         if (decision.Event is not { } happened)
         {
             _window.NoteHandled(id);
-            return new RoomTurn(null, new RoomReply(decision.Refusal, decision.KnownSeq, Members) { Head = Head }, IsSure: decision.Refusal == RoomRefusal.TextTooLong);
+            return new RoomTurn(null, WithoutEffect(decision), IsSure: decision.Refusal == RoomRefusal.TextTooLong);
         }
         if (isOvertaken) return TooOld(id);
         if (decision.Refusal != RoomRefusal.None)
         {
             _window.NoteHandled(id);
-            return new RoomTurn(Record(happened, default, 0, nowUnixMs), new RoomReply(decision.Refusal, 0, Members) { Head = Head });
+            return new RoomTurn(Record(happened, default, 0, nowUnixMs), WithoutEffect(decision));
         }
-        return new RoomTurn(Record(happened, id, command.Fingerprint, nowUnixMs), new RoomReply(RoomRefusal.None, Head, Members));
+        if (decision is { First: null, Then: null or [] })
+            return new RoomTurn(Record(happened, id, command.Fingerprint, nowUnixMs), new RoomReply(RoomRefusal.None, Head, Members));
+
+        List<StoredEvent> all = decision.First is { } first ? [Record(first, default, 0, nowUnixMs)] : [];
+        var stored = Record(happened, id, command.Fingerprint, nowUnixMs);
+        var seq = Head;
+        all.AddRange([stored, .. (decision.Then ?? []).Select(later => Record(later, default, 0, nowUnixMs))]);
+        return new RoomTurn(stored, new RoomReply(RoomRefusal.None, seq, Members) { Head = Head }) { Several = all };
     }
+
+    private RoomReply WithoutEffect(RoomDecision decision) => new(decision.Refusal, decision.KnownSeq, Members)
+    {
+        Head = Head,
+        Remark = decision.IsHostAway ? ReplyRemark.HostAway : decision.KnownSeq > 0 ? ReplyRemark.AlreadyIn : ReplyRemark.None,
+    };
 
     /// <summary>The text of that command is gone: nothing is to tell of it.</summary>
     public void Unmark(CommandId id) => _window.Unmark(id);
@@ -81,6 +98,7 @@ internal sealed class RoomMemory(IRoomRules rules)
         {
             ReadsFrom = _room.ReadsFrom(user),
             IsClosed = _room.IsClosed,
+            ReadsAfterEnd = _room.ReadsAfterEnd(user),
             HeadAt = _headAt,
         };
 

@@ -67,4 +67,7 @@ public enum RoomRefusal
 
     /// <summary>A filter of the application rejected the message, or failed. <see cref="RoomReply.Reason"/> says why.</summary>
     Filtered,
+
+    /// <summary>The other user of the conversation has blocked this one.</summary>
+    Blocked,
 }

@@ -20,4 +20,19 @@ public sealed record RoomReply(RoomRefusal Refusal, long Seq, int Members)
 
     /// <summary>With a join: the first event that the user may read; 0 for the room's first. Programs are never given it.</summary>
     internal long ReadsFrom { get; init; }
+
+    /// <summary>Programs are never given it.</summary>
+    internal ReplyRemark Remark { get; init; }
+}
+
+/// <summary>What a reply to a join says besides. The numbers cross the wire.</summary>
+internal enum ReplyRemark
+{
+    None,
+
+    /// <summary>The user was a member, so nothing was stored.</summary>
+    AlreadyIn,
+
+    /// <summary>The user waits in a lobby, and no host is there.</summary>
+    HostAway,
 }

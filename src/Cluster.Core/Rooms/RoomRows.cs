@@ -15,6 +15,8 @@ internal sealed class RoomRows
     private readonly string _data;
     private readonly string _rewrite;
     private readonly string _read;
+    private readonly string _block;
+    private readonly string _unblock;
 
     public RoomRows(StoreAddress store)
     {
@@ -32,6 +34,8 @@ internal sealed class RoomRows
             INSERT INTO {store.Table(RoomSchema.Data)}(room, type, data) VALUES(@room, @type, @data)
             ON CONFLICT (room) DO UPDATE SET type = excluded.type, data = excluded.data
             """;
+        _block = $"INSERT INTO {store.Table(RoomSchema.Blocks)} VALUES(@user, @other) ON CONFLICT DO NOTHING";
+        _unblock = $"DELETE FROM {store.Table(RoomSchema.Blocks)} WHERE user_name = @user AND blocked = @other";
         _rewrite = $"UPDATE {store.Table(JournalSchema.Journal)} SET message = @message WHERE persistence_id = @room AND sequence_number = @seq";
         var head = $"(SELECT max(sequence_number) FROM {store.Table(JournalSchema.Journal)} WHERE persistence_id = @room)";
         _read = $"UPDATE {members} SET read_to = CASE WHEN @seq < {head} THEN @seq ELSE {head} END WHERE user_name = @user AND room = @room AND read_to < @seq AND since > 0";
@@ -40,7 +44,7 @@ internal sealed class RoomRows
     /// <summary>For an event that is about to be written; most need none.</summary>
     public IReadOnlyList<StoreStatement> With(string room, StoredEvent stored)
     {
-        if (stored is { Changes.Count: 0, Event: not (CreatedEvent or ManagedEvent or DataSetEvent) }) return [];
+        if (stored is { Changes.Count: 0, Event: not (CreatedEvent or ManagedEvent or DataSetEvent or BlockedEvent) }) return [];
         var id = RoomJournal.IdOf(room);
         var statements = stored.Changes.Select(change => Member(id, change)).ToList();
         switch (stored.Event)
@@ -49,6 +53,9 @@ internal sealed class RoomRows
                 if (created.Title.Length > 0) statements.Add(new StoreStatement(_title, ("room", id), ("text", created.Title)));
                 if (created.Topic.Length > 0) statements.Add(new StoreStatement(_topic, ("room", id), ("text", created.Topic)));
                 if (created.Type.Length + created.Data.Length > 0) statements.Add(Data(id, created.Type, created.Data));
+                break;
+            case BlockedEvent(var user, var isOff):
+                statements.Add(new StoreStatement(isOff ? _unblock : _block, ("user", user), ("other", RoomKey.OtherOf(room, user))));
                 break;
             case DataSetEvent set:
                 statements.Add(Data(id, set.Type, set.Data));

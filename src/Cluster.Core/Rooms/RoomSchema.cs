@@ -17,6 +17,12 @@ internal static class RoomSchema
     /// <summary>The names that users signed in with, where these are not their ids.</summary>
     public const string DisplayNames = "ac_display_name";
 
+    /// <summary>Who has blocked whom. The conversation enforces it; this copy is for invitations and lists.</summary>
+    public const string Blocks = "ac_block";
+
+    /// <summary>Conversations that a user has left. They are not listed until they have a later event than <c>up_to</c>.</summary>
+    public const string Hidden = "ac_hidden";
+
     /// <summary>One row for each feed handler: the <c>ordering</c> of the journal up to which it has handled all events.</summary>
     public const string FeedCursors = "ac_feed_cursor";
 
@@ -37,6 +43,13 @@ internal static class RoomSchema
         $"CREATE TABLE IF NOT EXISTS {store.Table(Data)}(room TEXT PRIMARY KEY, type TEXT NOT NULL, data TEXT NOT NULL)",
         $"CREATE TABLE IF NOT EXISTS {store.Table(DisplayNames)}(user_name TEXT PRIMARY KEY, display_name TEXT NOT NULL)",
         $"CREATE TABLE IF NOT EXISTS {store.Table(FeedCursors)}(name TEXT PRIMARY KEY, position BIGINT NOT NULL, seen_at BIGINT NOT NULL)",
+    ];
+
+    /// <summary>The third migration.</summary>
+    public static IReadOnlyList<string> ForConversations(StoreAddress store) =>
+    [
+        $"CREATE TABLE IF NOT EXISTS {store.Table(Blocks)}(user_name TEXT NOT NULL, blocked TEXT NOT NULL, PRIMARY KEY(user_name, blocked))",
+        $"CREATE TABLE IF NOT EXISTS {store.Table(Hidden)}(user_name TEXT NOT NULL, room TEXT NOT NULL, up_to BIGINT NOT NULL, PRIMARY KEY(user_name, room))",
     ];
 
     /// <summary>Statements that make what is missing and leave what is there.</summary>

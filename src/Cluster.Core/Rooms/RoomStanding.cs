@@ -16,6 +16,9 @@ internal sealed record RoomStanding(long JoinedSeq, long Head, int Members, IRoo
     /// <summary>The time of an event if it is the newest; else 0. A client whose cursor is elsewhere gets items at once, with their times.</summary>
     public long TimeOf(long seq) => seq == Head ? HeadAt : 0;
 
+    /// <inheritdoc cref="IRoomRules.ReadsAfterEnd" />
+    public bool ReadsAfterEnd { get; init; }
+
     /// <summary>Nobody speaks there.</summary>
     public bool IsClosed { get; init; }
 }

@@ -8,6 +8,7 @@ namespace ActorCluster.Rooms;
 internal static class RoomWire
 {
     public const string Message = "room.message.v1";
+    public const string Edited = "room.edited.v1";
     public const string Deleted = "room.deleted.v1";
     public const string Snapshot = "room.snapshot.v1";
 
@@ -125,6 +126,10 @@ internal static class RoomWire
                 Closed = charter.IsClosed,
                 Banned = { charter.Banned },
                 Invited = { charter.Invited },
+                InvitedBy = { charter.InvitedBy },
+                FormerGuests = { charter.FormerGuests },
+                LastOwner = charter.LastOwner,
+                Blockers = { charter.Blockers },
             };
         }
         foreach (var (user, seq, role) in snapshot.Members)
@@ -158,7 +163,15 @@ internal static class RoomWire
         StateFrom(wire.State, wire.HasConference ? wire.Conference : null))
     {
         Messages = wire.Messages,
-        Charter = wire.Charter is { } charter ? new RoomCharter(charter.Owned, charter.Closed, [.. charter.Banned], [.. charter.Invited]) : RoomCharter.None,
+        Charter = wire.Charter is { } charter ? From(charter) : RoomCharter.None,
+    };
+
+    private static RoomCharter From(Wire.RoomSnapshot.Types.Charter wire) => new(wire.Owned, wire.Closed, [.. wire.Banned], [.. wire.Invited])
+    {
+        InvitedBy = [.. wire.InvitedBy],
+        FormerGuests = [.. wire.FormerGuests],
+        LastOwner = wire.LastOwner,
+        Blockers = [.. wire.Blockers],
     };
 
     private static ClientCommands From(Wire.RoomSnapshot.Types.Client wire) => new(
@@ -210,6 +223,7 @@ internal static class RoomWire
             ReadsFrom = standing.ReadsFrom == 1 ? 0 : standing.ReadsFrom,
             Closed = standing.IsClosed,
             HeadAt = standing.HeadAt,
+            ReadsAfterEnd = standing.ReadsAfterEnd,
         };
         var state = ToWire(standing.State);
         if (state is { Manifest: UnnamedState }) wire.Conference = state.Content;
@@ -222,6 +236,7 @@ internal static class RoomWire
         var wire = new Wire.RoomAnswers.Types.Item { Number = number, Refusal = (int)reply.Refusal, Seq = reply.Seq, Members = reply.Members };
         wire.Head = reply.Head == reply.Seq ? 0 : reply.Head;
         wire.ReadsFrom = reply.ReadsFrom;
+        wire.Remark = (int)reply.Remark;
         if (reply.Since != reply.Seq) wire.Since = reply.Since;
         return wire;
     }
@@ -237,6 +252,7 @@ internal static class RoomWire
             ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom,
             IsClosed = wire.Closed,
             HeadAt = wire.HeadAt,
+            ReadsAfterEnd = wire.ReadsAfterEnd,
         };
 
     private static RoomReply ReplyFrom(Wire.RoomAnswers.Types.Item wire) => new((RoomRefusal)wire.Refusal, wire.Seq, wire.Members)
@@ -244,6 +260,7 @@ internal static class RoomWire
         Head = wire.Head == 0 ? wire.Seq : wire.Head,
         Since = wire.HasSince ? wire.Since : wire.Seq,
         ReadsFrom = wire.ReadsFrom,
+        Remark = (ReplyRemark)wire.Remark,
     };
 
     private static Wire.RoomNews ToWire(RoomNews news)

@@ -9,7 +9,10 @@ namespace ActorCluster.Rooms;
 internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalStore writer, IReadOnlyList<RoomKindFeature> kinds) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables =
-        [new("rooms", 1, RoomSchema.Statements), new("rooms", 2, RoomSchema.ForApplications), new("files", 1, FileStore.Statements)];
+    [
+        new("rooms", 1, RoomSchema.Statements), new("rooms", 2, RoomSchema.ForApplications), new("rooms", 3, RoomSchema.ForConversations),
+        new("files", 1, FileStore.Statements),
+    ];
 
     public RoomJournal Journal => rooms.Journal;
 

@@ -91,6 +91,9 @@ public sealed class ClusterOptions : ISettingsRoot
     /// <summary>How long rooms keep their history.</summary>
     public RetentionOptions Retention { get; set; } = new();
 
+    /// <summary>The search of messages.</summary>
+    public SearchOptions Search { get; set; } = new();
+
     /// <summary>
     /// What a running node does when it is downed: <c>Rejoin</c> as a new incarnation in the same process, or <c>Exit</c> with
     /// code 75.
@@ -151,8 +154,8 @@ public sealed class LimitOptions
     public int Connections { get; set; } = 20_000;
 
     /// <summary>
-    /// Messages that one user may send through this node: so many at once, and as many again in each minute. 1 to 1,000,000; 0,
-    /// the default, for no limit. Clients wait and send the rest then.
+    /// Messages and other changes that one user may send through this node: so many at once, and as many again in each minute.
+    /// 1 to 1,000,000; 0, the default, for no limit. Clients wait and send the rest then.
     /// </summary>
     public int UserMessages { get; set; }
 

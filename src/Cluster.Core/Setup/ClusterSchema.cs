@@ -8,7 +8,9 @@ using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 using ActorCluster.Storage;
+using ActorCluster.UserData;
 
 namespace ActorCluster.Hosting;
 
@@ -19,6 +21,7 @@ internal static class ClusterSchema
     [
         .. DatabaseCheck.Schema, .. JournalFeature.Tables, .. RoomsFeature.Tables, .. PresenceFeature.Tables, .. ConferencesFeature.Tables,
         .. JobsFeature.Tables, .. BackupsFeature.Tables, .. LegacyFeature.Tables, .. DiagnosticsFeature.Tables, .. AdminFeature.Tables,
+        .. SearchFeature.Tables, .. UserDataFeature.Tables,
     ];
 
     /// <summary>Prepares a database as a node's start does.</summary>

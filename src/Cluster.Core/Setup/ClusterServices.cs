@@ -14,6 +14,7 @@ using ActorCluster.Placement;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Sessions;
+using ActorCluster.Users;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -26,7 +27,7 @@ public static class ClusterServices
 {
     /// <summary>
     /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>, <see cref="IJobs"/>,
-    /// <see cref="IClientSessions"/> and <see cref="IDrains"/> for the actor system that <c>AddAkka</c> creates.
+    /// <see cref="IClientSessions"/>, <see cref="IUserData"/> and <see cref="IDrains"/> for the actor system that <c>AddAkka</c> creates.
     /// The gateway's <c>AddClusterGateway</c> includes it.
     /// </summary>
     /// <remarks>
@@ -83,6 +84,8 @@ public static class ClusterServices
             provider.Node(), provider.GetRequiredService<ControllerRegistry>(), provider.GetRequiredService<DiagnosticsFeature>(), provider.Options()))
         .AddSingleton(provider => ActivatorUtilities.CreateInstance<Actions>(provider, provider.GetRequiredService<ChatHostFeature>().Host))
         .AddSingleton<Audit>()
+        .AddSingleton<UserDataClient>()
+        .AddSingleton<IUserData>(provider => provider.GetRequiredService<UserDataClient>())
         .TryAddSingleton<IOperator, Operator>();
 
     private static IServiceCollection AddFeature<T>(this IServiceCollection services)

@@ -14,7 +14,9 @@ using ActorCluster.Notifications;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 using ActorCluster.Sharding;
+using ActorCluster.UserData;
 using Akka.Hosting;
 
 namespace ActorCluster.Hosting;
@@ -52,6 +54,7 @@ internal static class CoreFeatures
         var conferences = new ConferencesFeature(state, rooms, host.Tell);
         RegionFeature[] regions = [chat, presence, conferences];
         node.Add(new RoomsFeature(state, rooms, journal.Store, [chat, conferences]));
+        node.Add(new SearchFeature(state, host.Search, options.Search.Index, [chat, conferences]));
         foreach (var region in regions) node.Add(region);
         node.Add(new ChatHostFeature(state, host, chat, presence, conferences));
 
@@ -60,6 +63,7 @@ internal static class CoreFeatures
         foreach (var (name, webhook) in options.Webhooks) feed.AddWebhook(name, webhook);
         node.Add(new BackupsFeature(state, node.Controllers, options.Backup));
         node.Add(new LegacyFeature(state, host));
+        node.Add(new UserDataFeature(state, host, roomJournal, journal.Store, [chat, conferences]));
         var diagnostics = node.Add(new DiagnosticsFeature(state, regions));
         node.Add(new AdminFeature(state, options.Secrets));
 

@@ -5,6 +5,8 @@ using ActorCluster.Jobs;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Net.Http.Headers;
 
 namespace ActorCluster.Gateway.Centre;
 
@@ -30,6 +32,19 @@ internal static class CentreCalls
             await AnswerAsync(context, outcome.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict, outcome).ConfigureAwait(false);
         });
 
+    /// <summary>A user's data as a ZIP file. If it fails half-way, the connection is broken off.</summary>
+    public static Task ExportAsync(HttpContext context, string who) => TryAsync(context, async _ =>
+    {
+        var user = ChatNames.User(new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value)).Needed("user"));
+        CentreFiles.Begin(context, "application/zip");
+        context.Response.ContentType = "application/zip";
+        var attachment = new ContentDispositionHeaderValue("attachment");
+        attachment.SetHttpFileName($"export-{user}.zip");
+        context.Response.GetTypedHeaders().ContentDisposition = attachment;
+        var users = context.RequestServices.GetRequiredService<UserDataClient>();
+        await users.ExportAsync(who, user, context.Response.BodyWriter.AsStream(leaveOpen: true), context.RequestAborted).ConfigureAwait(false);
+    });
+
     public static Task AnswerAsync(HttpContext context, int status, Outcome outcome) => SendAsync(context, status, new() { ["done"] = outcome.Done, ["reason"] = outcome.Reason });
 
     public static Task SendAsync(HttpContext context, int status, JsonObject answer)
@@ -49,9 +64,9 @@ internal static class CentreCalls
     {
         try
         {
-            await serve((string)context.Request.RouteValues["name"]!).ConfigureAwait(false);
+            await serve(context.Request.RouteValues["name"] as string ?? "").ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is ArgumentException or StoreUnavailableException or JobException or HostException)
+        catch (Exception cause) when (!context.Response.HasStarted && cause is ArgumentException or StoreUnavailableException or JobException or HostException)
         {
             var status = cause is ArgumentException ? StatusCodes.Status400BadRequest : StatusCodes.Status503ServiceUnavailable;
             await AnswerAsync(context, status, new Outcome(false, cause is StoreUnavailableException ? $"The database is unavailable: {cause.Message}" : cause.Message)).ConfigureAwait(false);

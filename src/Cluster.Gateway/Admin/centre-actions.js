@@ -6,6 +6,11 @@ export const isMember = node => !['out', 'joining'].includes(node.health);
 
 const target = (members, but) => ({ name: 'to', label: 'To node', choices: members.filter(name => name !== but) });
 
+export const erasureOf = user => ({
+  label: 'Erase', question: `Erase ${user} for good?`, action: 'erase', body: { user },
+  follows: 'Their messages, files, reactions and status are deleted, and they leave their rooms. Lock the account first. Backups keep what they have.',
+});
+
 export const DEEDS = {
   nodes: node => !isMember(node) ? [] : [
     node.drains

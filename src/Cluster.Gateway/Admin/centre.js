@@ -1,9 +1,9 @@
 // The control centre: what the node pushes, put on the page. Rooms and conferences are asked for a page at a time.
 
-import { DEEDS, isMember } from './centre-actions.js';
+import { DEEDS, erasureOf, isMember } from './centre-actions.js';
 import { element, fill, write } from './centre-table.js';
 
-const PAGED = ['rooms', 'conferences'];
+const PAGED = ['rooms', 'conferences', 'erasures'];
 const SILENT_AFTER_MS = 6000;
 const PAGE_AGAIN_MS = 3000;
 const ANSWER_WITHIN_MS = 30000;
@@ -121,6 +121,12 @@ function show() {
 $('no').onclick = () => dialog.close();
 $('filter').oninput = () => turnTo(['']);
 $('filter').onsubmit = event => event.preventDefault();
+$('user-data').onsubmit = event => {
+  event.preventDefault();
+  const user = $('user-data').user.value.trim();
+  if (event.submitter === $('erase')) ask(erasureOf(user));
+  else Object.assign(element('a'), { href: urlOf('export', { user }), download: '' }).click();
+};
 $('back').onclick = () => turnTo(trail.slice(0, -1));
 $('further').onclick = () => turnTo([...trail, page.next]);
 addEventListener('hashchange', show);

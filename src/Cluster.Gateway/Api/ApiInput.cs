@@ -41,6 +41,13 @@ internal sealed class ApiInput(HttpRequest request)
 
     public long? Number(string name) => Text(name) is { Length: > 0 } text ? NumberOf(name, text) : null;
 
+    /// <summary>In milliseconds since 1970, from that number or from ISO 8601. A time without a zone is UTC.</summary>
+    public long? Time(string name) => Text(name)?.Trim() is not { Length: > 0 } text ? null
+        : text.All(char.IsAsciiDigit) ? NumberOf(name, text)
+        : text is [_, _, _, _, '-', ..] && DateTimeOffset.TryParse(Plus(text), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+            ? time.ToUnixTimeMilliseconds()
+        : throw ApiProblem.Invalid($"{name} is no time; give one like 2027-01-31T09:00:00Z, or milliseconds since 1970.");
+
     public ImmutableArray<string> List(string name) => [.. request.Query[name].OfType<string>()];
 
     /// <summary>Routing leaves %2F encoded but decodes %25, so only the request line tells a slash from a name with "%2F" in it.</summary>
@@ -78,6 +85,9 @@ internal sealed class ApiInput(HttpRequest request)
     }
 
     /// <summary>As UTF-8, from the encoding that a byte order mark or the header names.</summary>
+    /// <summary>A zone's plus sign that was not escaped arrives as a space.</summary>
+    private static string Plus(string time) => time.Contains('T', StringComparison.Ordinal) ? time.Replace(' ', '+') : time;
+
     private async Task<byte[]> ReadBodyAsync()
     {
         using var bytes = new MemoryStream();

@@ -11,7 +11,7 @@ internal sealed class ApiLimits
     /// <summary>Streams count as connections instead.</summary>
     public Func<ApiCall, Task> Around(string pattern, Func<ApiCall, Task> handle) =>
         pattern.EndsWith("/events", StringComparison.Ordinal) ? handle
-        : call => WithinAsync(call.Caller.User, isSearch: pattern.EndsWith("/search", StringComparison.Ordinal), () => handle(call));
+        : call => WithinAsync(call.Caller.User, isSearch: pattern.Split('/')[^1] is "search" or "directory", () => handle(call));
 
     public async Task WithinAsync(string user, bool isSearch, Func<Task> handle)
     {

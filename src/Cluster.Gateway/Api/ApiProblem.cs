@@ -20,7 +20,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
     {
         Rejection.BadCommand or "BadRoomName" or "DataTooDeep" or "TextTooLong" => 400,
         "NoUser" or "Expired" => 401,
-        "ForeignOrigin" or "NotInRoom" or "NotAllowed" or "NotInvited" or "Removed" or "NotHost" or "Locked" => 403,
+        "ForeignOrigin" or "NotInRoom" or "NotAllowed" or "NotInvited" or "Removed" or "NotHost" or "Locked" or "Blocked" => 403,
         "NoSuchMessage" or "NoSuchFile" or "NobodyThere" or "UnknownUser" or "NotFound" => 404,
         "DataTooLarge" or "BodyTooLarge" => 413,
         "NotJson" => 415,

@@ -4,6 +4,7 @@ using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 
 namespace ActorCluster.Gateway;
 
@@ -16,9 +17,17 @@ internal static class ApiQueries
     {
         var (cursor, limit) = (call.Input.Cursor, LimitOf(call));
         if (Rejections.UnlessLimit(limit, GatewayLimits.ListMax, "A list of rooms") is { } invalid) throw new ApiProblem(invalid);
-        var own = await call.AskAsync(new OwnRoomsRequest()).ConfigureAwait(false);
+        List<OwnRoom> own = [];
+        for (var more = true; more && own.Count < OwnRooms.SearchedMax;)
+        {
+            var some = await call.AskAsync(new OwnRoomsRequest(own.Count)).ConfigureAwait(false);
+            own.AddRange(some.Rooms);
+            more = some.Next > 0;
+        }
+
         // By key, because the order of activity changes between two pages.
-        var rest = own.Where(room => string.CompareOrdinal(room.Room, cursor) > 0).OrderBy(room => room.Room, StringComparer.Ordinal).ToList();
+        var rest = own.DistinctBy(room => room.Room).Where(room => string.CompareOrdinal(room.Room, cursor) > 0)
+            .OrderBy(room => room.Room, StringComparer.Ordinal).ToList();
         var page = rest.Take((int)limit).ToList();
         await call.ReplyAsync(w =>
         {
@@ -58,10 +67,26 @@ internal static class ApiQueries
         await call.ReplyAsync(w => RoomFrames.WriteInfo(w, info ?? new RoomInfo(room))).ConfigureAwait(false);
     }
 
-    public static async Task MembersAsync(ApiCall call)
+    public static async Task DirectoryAsync(ApiCall call)
+    {
+        var page = await call.AskAsync(new DirectoryRequest(call.Input.Text("text") ?? "", call.Input.Cursor, LimitOf(call))).ConfigureAwait(false);
+        await call.ReplyAsync(w =>
+        {
+            RoomFrames.WriteListed(w, page.Rooms);
+            if (page.Next.Length > 0) WriteNext(w, page.Next);
+        }).ConfigureAwait(false);
+    }
+
+    public static async Task BlockedAsync(ApiCall call)
+    {
+        var users = await call.AskAsync(new BlockedUsersRequest()).ConfigureAwait(false);
+        await call.ReplyAsync(w => UserFrames.WriteBlocked(w, users)).ConfigureAwait(false);
+    }
+
+    public static async Task MembersAsync(ApiCall call, bool invited)
     {
         var room = await call.RoomAsync().ConfigureAwait(false);
-        var members = await call.AskAsync(new MembersRequest(room, call.Input.Cursor, LimitOf(call))).ConfigureAwait(false);
+        var members = await call.AskAsync(new MembersRequest(room, call.Input.Cursor, LimitOf(call)) { Invited = invited }).ConfigureAwait(false);
         await call.ReplyAsync(w =>
         {
             RoomFrames.WriteMembers(w, members);
@@ -90,7 +115,15 @@ internal static class ApiQueries
     public static async Task SearchAsync(ApiCall call)
     {
         var room = call.Input.Address is null ? null : await call.RoomAsync().ConfigureAwait(false);
-        await ReplyAsync(call, new SearchRequest(room, call.Input.Text("text") ?? "", LimitOf(call), BeforeOf(call))).ConfigureAwait(false);
+        var (named, _) = await call.ResolveAsync(call.Bare("search") with { Room = null, Fields = new() { Author = call.Input.Text("author") ?? "" } }).ConfigureAwait(false);
+        var query = new MessageQuery(call.Input.Text("text") ?? "")
+        {
+            Author = named.Fields.Author,
+            ReplyTo = call.Input.Number("reply") ?? 0,
+            Since = call.Input.Time("since") ?? 0,
+            Until = call.Input.Time("until") ?? long.MaxValue,
+        };
+        await ReplyAsync(call, new SearchRequest(room, query, LimitOf(call), BeforeOf(call))).ConfigureAwait(false);
     }
 
     public static async Task PinsAsync(ApiCall call) =>

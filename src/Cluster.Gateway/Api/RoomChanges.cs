@@ -23,7 +23,7 @@ internal sealed class RoomChanges
             : new RoomRequest(room, command with { MarkAsSent = FingerprintOf(command) }, IdOf(call.Caller.User, key), After: 0);
         var reply = await call.AskAsync(request).ConfigureAwait(false);
         if (key is null) _ids.Answered(request.Id);
-        return reply.Refusal == RoomRefusal.None ? reply.Seq : throw new ApiProblem(Rejections.Of(reply.Refusal, address));
+        return reply.Refusal == RoomRefusal.None ? reply.Seq : throw new ApiProblem(Rejections.Of(reply, address));
     }
 
     /// <summary>Of all its fields, so that the room tells a retry from another request with the same key.</summary>

@@ -43,7 +43,7 @@ internal sealed class HubCommands(ApiLimits limits)
         var binding = CommandBindings.Find(sent.Command.Name) ?? throw new ApiProblem(CommandBindings.Unknown);
         if (binding.Check(sent.Command) is { } incomplete) throw new ApiProblem(incomplete);
         Action<Utf8JsonWriter>? fields = null;
-        await limits.WithinAsync(call.Caller.User, isSearch: sent.Command.Name == "search", async () =>
+        await limits.WithinAsync(call.Caller.User, isSearch: sent.Command.Name is "search" or "directory", async () =>
             fields = await AnswerAsync(call, binding, sent).ConfigureAwait(false)).ConfigureAwait(false);
         return ServerFrames.Write(fields!);
     }

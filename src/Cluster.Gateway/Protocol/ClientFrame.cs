@@ -141,7 +141,7 @@ internal abstract record ClientFrame
         }
         ConferenceFields? conference = null;
         if (RoomFields.Parse(root, out var why) is not { } fields) return new BadCommand(id, $"{name}: {why}");
-        if ((name == "schedule" || (name == "do" && address is not null && ConferenceKey.Is(address))) && (conference = ConferenceFields.Parse(root, name, out why)) is null) return new BadCommand(id, $"{name}: {why}");
+        if ((name is "schedule" or "reschedule" || (name == "do" && address is not null && ConferenceKey.Is(address))) && (conference = ConferenceFields.Parse(root, name, out why)) is null) return new BadCommand(id, $"{name}: {why}");
         MediaRequest? media = null;
         if (name is "publish" or "subscribe" or "answer" or "candidates" or "stop" && (media = MediaFields.Parse(root, name, out why)) is null) return new BadCommand(id, $"{name}: {why}");
         return new Command(id, name, address, TextOf(root, "text"), prev, after, limit, users.ToImmutable()) { Fields = fields, Conference = conference, Media = media };

@@ -5,6 +5,7 @@ using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 using ActorCluster.Users;
 using To = ActorCluster.Gateway.Addressee;
 
@@ -24,7 +25,7 @@ internal static class CommandBindings
             To.Room, (user, f) => new SayCommand(user, f.Text!) { Reply = f.Fields.Reply, Files = f.Fields.Files, Type = f.Fields.Type, Data = f.Fields.Data },
             f => f.Text is null ? "a text; the empty text is legal" : null),
         ["edit"] = new RoomBinding(To.ChatRoom, (user, f) => new EditCommand(user, f.Fields.Seq, f.Text!) { Data = f.Fields.Data }, SeqAndText),
-        ["delete"] = new RoomBinding(To.ChatRoom, (user, f) => new DeleteCommand(user, f.Fields.Seq), Seq),
+        ["delete"] = new RoomBinding(To.Room, (user, f) => new DeleteCommand(user, f.Fields.Seq), Seq),
         ["react"] = new RoomBinding(To.ChatRoom, (user, f) => new ReactCommand(user, f.Fields.Seq, f.Text!, f.Fields.IsOff), SeqAndText),
         ["pinMessage"] = new RoomBinding(To.ChatRoom, (user, f) => new PinCommand(user, f.Fields.Seq), Seq),
         ["unpinMessage"] = new RoomBinding(To.ChatRoom, (user, f) => new PinCommand(user, f.Fields.Seq, IsOff: true), Seq),
@@ -38,14 +39,19 @@ internal static class CommandBindings
         ["typing"] = new(To.ChatRoom),
         ["history"] = new(To.Room, HistoryRange),
         ["search"] = new QueryBinding<MessagePage>(
-            To.RoomOrNobody, (room, f) => new SearchRequest(room, f.Text ?? "", f.Limit, f.Fields.Before), RoomFrames.WritePage)
+            To.RoomOrNobody, (room, f) => new SearchRequest(room, QueryOf(f), f.Limit, f.Fields.Before), RoomFrames.WritePage)
         { IsPage = true },
+        ["directory"] = new QueryBinding<DirectoryPage>(
+            To.Nobody, (_, f) => new DirectoryRequest(f.Text ?? "", f.Fields.Behind, f.Limit), (json, page, _) => WriteDirectory(json, page))
+        { IsPage = true },
+        ["block"] = new RoomBinding(To.ChatRoom, (user, f) => new BlockCommand(user, f.Fields.IsOff)),
+        ["blocked"] = new QueryBinding<IReadOnlyList<string>>(To.Nobody, (_, _) => new BlockedUsersRequest(), (json, users, _) => UserFrames.WriteBlocked(json, users)),
         ["members"] = new QueryBinding<IReadOnlyList<RoomMember>>(
-            To.Room, (room, f) => new MembersRequest(room!, f.Fields.Behind, f.Limit), (json, members, _) => RoomFrames.WriteMembers(json, members)),
+            To.Room, (room, f) => new MembersRequest(room!, f.Fields.Behind, f.Limit) { Invited = f.Fields.Invited },
+            (json, members, _) => RoomFrames.WriteMembers(json, members)),
         ["attach"] = new(To.ChatRoom),
         ["file"] = new(To.ChatRoom, f => RoomFile.IsId(f.Fields.File) ? null : "the id of one, as the message that carries it has it"),
-        ["rooms"] = new QueryBinding<IReadOnlyList<OwnRoom>>(
-            To.Nobody, (_, _) => new OwnRoomsRequest(), (json, rooms, asked) => RoomFrames.WriteOwn(json, rooms, asked.Caller.User)),
+        ["rooms"] = new QueryBinding<OwnRoomsPage>(To.Nobody, (_, f) => new OwnRoomsRequest(Math.Max(0, f.After)), WriteOwn),
         ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(
             To.Nobody, (_, f) => new PresenceQuery(f.Users) { Unknown = f.Unknown.Length }, WriteOnline),
         ["users"] = new QueryBinding<IReadOnlyList<UserProfile>>(
@@ -58,6 +64,7 @@ internal static class CommandBindings
         ["watch"] = new(To.Nobody, Watched),
         ["ping"] = new(To.Nobody),
         ["schedule"] = new RoomBinding(To.Conference, (user, f) => new ConferenceCommand.Schedule(user, f.Conference!.Plan!)),
+        ["reschedule"] = new RoomBinding(To.Conference, (user, f) => new ConferenceCommand.Reschedule(user, f.Conference!.Plan!.Starts)),
         ["state"] = new QueryBinding<(ConferenceState State, long Head)>(To.Conference, (room, _) => new ConferenceStateRequest(room!), WriteState),
         ["publish"] = MediaCall(),
         ["subscribe"] = MediaCall(),
@@ -66,7 +73,7 @@ internal static class CommandBindings
         ["stop"] = MediaCall(),
     };
 
-    public static Rejection Unknown { get; } = new(Rejection.BadCommand, $"Unknown cmd; there are {string.Join(", ", s_all.Keys)}.");
+    public static Rejection Unknown { get; } = new(Rejection.BadCommand, "Unknown cmd. The client protocol lists all, such as join, say and history.");
 
     public static Rejection BadRoomName { get; } =
         new("BadRoomName", $"A room's name has 1 to {ChatNames.CharactersMax} characters, no control characters, and something to see in it.");
@@ -82,6 +89,21 @@ internal static class CommandBindings
     private static RoomCommand Act(string user, ClientFrame.Command frame) => frame.Conference is { } conference
         ? new ConferenceCommand.Do(user, conference.Act, conference.Whom, conference.Media)
         : new ManageCommand(user, frame.Fields.Act!.Value, frame.Fields.Whom, frame.Text ?? "");
+
+    private static MessageQuery QueryOf(ClientFrame.Command frame) =>
+        new(frame.Text ?? "") { Author = frame.Fields.Author, ReplyTo = frame.Fields.Reply, Since = frame.Fields.Since, Until = frame.Fields.Until };
+
+    private static void WriteOwn(Utf8JsonWriter json, OwnRoomsPage page, QueryContext asked)
+    {
+        RoomFrames.WriteOwn(json, page.Rooms, asked.Caller.User);
+        if (page.Next > 0) json.WriteNumber("after", page.Next);
+    }
+
+    private static void WriteDirectory(Utf8JsonWriter json, DirectoryPage page)
+    {
+        RoomFrames.WriteListed(json, page.Rooms);
+        if (page.Next.Length > 0) json.WriteString("behind", page.Next);
+    }
 
     private static string? Seq(ClientFrame.Command frame) => frame.Fields.Seq == 0 ? "the seq of a message" : null;
 

@@ -25,7 +25,7 @@ internal sealed record RoomFields
     /// <summary>With <c>history</c>; 0 for none.</summary>
     public long Before { get; init; }
 
-    /// <summary>With <c>react</c>.</summary>
+    /// <summary>With <c>react</c> and <c>block</c>.</summary>
     public bool IsOff { get; init; }
 
     /// <summary>With <c>create</c>.</summary>
@@ -67,6 +67,18 @@ internal sealed record RoomFields
     /// <summary>With <c>status</c>; null where it is no availability.</summary>
     public Availability? Show { get; init; }
 
+    /// <summary>With <c>search</c>.</summary>
+    public string Author { get; init; } = "";
+
+    /// <summary>With <c>search</c>, in milliseconds since 1970.</summary>
+    public long Since { get; init; }
+
+    /// <inheritdoc cref="Since" />
+    public long Until { get; init; } = long.MaxValue;
+
+    /// <summary>With <c>members</c>.</summary>
+    public bool Invited { get; init; }
+
     /// <summary>Said of an act that there is not.</summary>
     public static string Acts => $"one of {s_acts}";
 
@@ -81,6 +93,10 @@ internal sealed record RoomFields
             Newest = Number("newest", -1, ref why),
             Before = Number("before", 0, ref why),
             IsOff = root.TryGetProperty("off", out var off) && off.ValueKind == JsonValueKind.True,
+            Invited = root.TryGetProperty("invited", out var invited) && invited.ValueKind == JsonValueKind.True,
+            Author = Text("author", ref why),
+            Since = Number("since", 0, ref why),
+            Until = Number("until", long.MaxValue, ref why),
             Title = Text("title", ref why),
             Topic = Text("topic", ref why),
             Type = Text("type", ref why),

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 
 namespace ActorCluster.Gateway;
 
@@ -41,22 +41,23 @@ internal static class RoomFrames
     }
 
     /// <summary>What somebody calls a room: a conversation by the other one's name.</summary>
-    public static string AddressFor(string user, string room) => RoomKey.KindOf(room) == RoomKind.Direct ? RoomKey.DirectOf(RoomKey.PeopleOf(room).FirstOrDefault(p => p != user) ?? user) : room;
+    public static string AddressFor(string user, string room) => RoomKey.KindOf(room) == RoomKind.Direct ? RoomKey.DirectOf(RoomKey.OtherOf(room, user)) : room;
 
-    /// <summary>As many messages as a frame should hold, at least one, and for one room where the next page begins.</summary>
+    /// <summary>As many messages as a frame should hold, at least one, and where the next page begins.</summary>
     public static void WritePage(Utf8JsonWriter w, MessagePage page, QueryContext asked)
     {
         var before = WriteFound(w, page, asked.Frame.Room, asked.Caller.User);
         if (before > 0) w.WriteNumber("before", before);
     }
 
-    /// <summary>Returns before which message the next page begins; 0 if there is none, or if no room was named.</summary>
+    /// <summary>Returns before which message the next page begins; 0 if there is none.</summary>
     public static long WriteFound(Utf8JsonWriter w, MessagePage page, string? room, string user)
     {
         var bytes = 0;
         var shown = page.Found.TakeWhile((found, i) => (bytes += ServerFrames.Item(found.Item).Length) <= GatewayLimits.FrameBytesSoft || i == 0).ToList();
         WriteFound(w, shown.Select(found => (room ?? AddressFor(user, found.Room), found.Item)));
-        return room is null ? 0 : shown.Count < page.Found.Count ? shown[^1].Item.Seq : page.Before;
+        if (page.IsPartial) w.WriteBoolean("partial", true);
+        return shown.Count < page.Found.Count ? shown[^1].Cursor : page.Before;
     }
 
     public static void WriteMembers(Utf8JsonWriter w, IReadOnlyList<RoomMember> members)
@@ -76,6 +77,19 @@ internal static class RoomFrames
     {
         w.WriteStartArray("rooms");
         foreach (var room in rooms) WriteOwn(w, room, user);
+        w.WriteEndArray();
+    }
+
+    public static void WriteListed(Utf8JsonWriter w, IReadOnlyList<RoomInfo> rooms)
+    {
+        w.WriteStartArray("listed");
+        foreach (var room in rooms)
+        {
+            w.WriteStartObject();
+            w.WriteString("room", room.Room);
+            WriteInfo(w, room);
+            w.WriteEndObject();
+        }
         w.WriteEndArray();
     }
 
@@ -133,6 +147,7 @@ internal static class RoomFrames
             w.WriteNumber("since", room.Since);
             w.WriteNumber("read", room.Read);
             w.WriteNumber("unread", room.Unread);
+            if (room.Mentions > 0) w.WriteNumber("mentions", room.Mentions);
         }
         w.WriteNumber("head", room.Head);
         w.WriteNumber("at", room.At.ToUnixTimeMilliseconds());

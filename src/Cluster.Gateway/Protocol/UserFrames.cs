@@ -8,6 +8,13 @@ namespace ActorCluster.Gateway;
 /// <summary>What the server's frames say of users (docs/client-protocol.md).</summary>
 internal static class UserFrames
 {
+    public static void WriteBlocked(Utf8JsonWriter w, IReadOnlyList<string> users)
+    {
+        w.WriteStartArray("blocked");
+        foreach (var user in users) w.WriteStringValue(user);
+        w.WriteEndArray();
+    }
+
     public static void WriteProfiles(Utf8JsonWriter w, IReadOnlyList<UserProfile> profiles)
     {
         w.WriteStartArray("profiles");

@@ -42,7 +42,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     }
 
     public bool NeedsDirectory(ClientFrame.Command command) => directory is not null
-        && ((command.Room is { } room && IsUnresolved(room)) || (command.Name == "do" && WhomOf(command).Length > 0) || HasUsers(command));
+        && ((command.Room is { } room && IsUnresolved(room)) || (command.Name == "do" && WhomOf(command).Length > 0) || HasUsers(command) || HasAuthor(command));
 
     /// <summary>The command with ids in place of names.</summary>
     public async Task<Result<ClientFrame.Command>> ResolveAsync(Caller caller, ClientFrame.Command command)
@@ -52,12 +52,17 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         if (command.Room is { } room && !await LearnAsync(caller, room).ConfigureAwait(false)
             && (command.Name is "say" or "attach" || (await host.StandingAsync(KeyOf(room)!, user).ConfigureAwait(false)).JoinedSeq == 0))
             return UserLookup.Unknown(RoomKey.NameOf(room));
+        if (HasAuthor(command) && (await directory!.ResolveAsync(caller, [command.Fields.Author]).ConfigureAwait(false)).Values.FirstOrDefault() is { } author)
+            return Result.Of(command with { Fields = command.Fields with { Author = author } });
         return HasUsers(command) ? Result.Of(await WithUsersAsync(caller, command).ConfigureAwait(false))
             : command.Name == "do" && ChatNames.IsUser(WhomOf(command)) ? await WithWhomAsync(caller, command).ConfigureAwait(false)
             : Result.Of(command);
     }
 
     private static string WhomOf(ClientFrame.Command command) => command.Conference?.Whom ?? command.Fields.Whom;
+
+    /// <summary>One whom the directory does not know is taken as it is: the account may have been deleted.</summary>
+    private static bool HasAuthor(ClientFrame.Command command) => command.Name == "search" && ChatNames.IsUser(command.Fields.Author);
 
     private static bool HasUsers(ClientFrame.Command command) =>
         command is { Name: "presence" or "watch" or "users", Users.Length: > 0 and <= GatewayLimits.WatchedMax };
@@ -83,6 +88,6 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
                 ? command with { Conference = act with { Whom = id } }
                 : command with { Fields = command.Fields with { Whom = id } });
         // The room rejects the other acts unless it knows that exact name, as it does that of a member who was deleted since.
-        return command is { Conference: null, Fields.Act: RoomAct.Invite or RoomAct.Ban } ? UserLookup.Unknown(name) : Result.Of(command);
+        return command is { Conference: null, Fields.Act: RoomAct.Ban } or { Fields.Act: RoomAct.Invite } ? UserLookup.Unknown(name) : Result.Of(command);
     }
 }

@@ -1,6 +1,6 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>How the gateway and the HTTP API read a signed-in user. The same on every node.</summary>
+/// <summary>How the gateway and the HTTP API read a signed-in user, and what they offer. The same on every node.</summary>
 /// <remarks>Name a claim as it stands in the token, such as <c>sub</c>: it is also found under the long name that JwtBearer gives it.</remarks>
 public sealed class ClusterGatewayOptions
 {
@@ -15,4 +15,10 @@ public sealed class ClusterGatewayOptions
     /// <c>Identity.Name</c>, which may be a pseudonym.
     /// </summary>
     public string? DisplayNameClaim { get; set; }
+
+    /// <summary>
+    /// Whether clients may list the public rooms that <see cref="IRoomPolicy"/> lets them join. It is off by default, because an
+    /// application may rely on names that nobody can guess.
+    /// </summary>
+    public bool ListsPublicRooms { get; set; }
 }

@@ -22,6 +22,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(250);
 
     private readonly ConcurrentDictionary<GatewaySession, byte> _sessions = new();
+    private readonly SessionsByUser _byUser = new();
     private readonly ConcurrentDictionary<ClientId, GatewaySession> _clients = new();
     private readonly IChatHost _host;
     private readonly IGatewayNode _node;
@@ -50,6 +51,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         Dispatcher = new CommandDispatcher(host)
         {
             Media = media,
+            ListsRooms = Options.ListsPublicRooms,
             Policy = policy is null ? null : (user, intent, room) => policy.WhyNotAsync(user, WishOf(intent), room),
             Limits = new RateLimits(node.UserMessages, node.RoomMessages, _time),
             Filters = services.GetService<MessageFilters>(),
@@ -145,6 +147,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         await DisplayNames.NoteAsync(credentials).ConfigureAwait(false);
         var session = new GatewaySession(this, socket, handshake, _log) { CameByListenUrl = CameByListenUrl(handshake) };
         _sessions[session] = 0;
+        _byUser.Add(session);
         if (_isStopped) await SendAwayAsync(session, "The node stops.").ConfigureAwait(false); // It did not see this one.
         await session.RunAsync().ConfigureAwait(false);
     }
@@ -164,6 +167,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public void Ended(GatewaySession session, ClientId client)
     {
         _sessions.TryRemove(session, out _);
+        _byUser.Remove(session);
         _clients.TryRemove(KeyValuePair.Create(client, session));
     }
 
@@ -182,7 +186,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public int Disconnect(string user, string? session)
     {
-        var found = _sessions.Keys.Where(open => open.User == user && (session is null || open.Credentials.Session == session)).ToList();
+        var found = _byUser.Of(user).Where(open => session is null || open.Credentials.Session == session).ToList();
         found.ForEach(open => open.SignOut());
         return found.Count + Streams.End(open => open.User == user && (session is null || open.Session == session), isSignOut: true);
     }
@@ -252,8 +256,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     private void TellOfRooms(string user)
     {
-        foreach (var (session, _) in _sessions)
-            if (session.User == user) session.TellOfRooms();
+        foreach (var session in _byUser.Of(user)) session.TellOfRooms();
     }
 
     /// <summary>Refuses a connection in a way that a browser can read.</summary>

@@ -74,6 +74,7 @@ internal sealed partial class GatewaySession
     private async Task QueryAsync(ClientFrame.Command command, QueryBinding query, Request request)
     {
         var context = new QueryContext(_gateway.Dispatcher, _caller, command);
+        if (request is ReadUpToRequest) _ownNotices.Expect(Now);
         if (!query.IsPage)
         {
             AnswerRead(await query.AnswerAsync(request, context).ConfigureAwait(false));
@@ -83,7 +84,7 @@ internal sealed partial class GatewaySession
         // Before it takes its turn: a room that does not answer must not hold up the pages of others.
         var rejection = request.Validate(_caller);
         if (rejection is null && request.Room is { } room)
-            rejection = (await _gateway.Dispatcher.DispatchAsync(_caller, new AccessRequest(room)).ConfigureAwait(false)).Rejection;
+            rejection = (await _gateway.Dispatcher.DispatchAsync(_caller, new AccessRequest(room) { AlsoAfterTheEnd = true }).ConfigureAwait(false)).Rejection;
         if (rejection is not null) AnswerRead(ServerFrames.Error(command.Id, rejection));
         else await AnswerPageAsync(async () => await query.AnswerAsync(request, context).ConfigureAwait(false)).ConfigureAwait(false);
     }
@@ -100,10 +101,16 @@ internal sealed partial class GatewaySession
         byte[] answer;
         long? begins = null;
         RoomAccess former = default;
+        var notifies = RoomRequest.ChangesOwnList(what, reply: null);
+        if (notifies) _ownNotices.Expect(Now);
         try
         {
             var before = stay is { IsLeave: true } ? StandingIfResumingAsync(command.Room!) : null;
-            var request = new RoomRequest(key, what, new CommandId(_client, command.Id), after);
+            var request = new RoomRequest(key, what, new CommandId(_client, command.Id), after)
+            {
+                // A connection that follows a conference is in the call already, and must not take it over from itself.
+                Device = stay is { IsLeave: false } && !Streams(command.Room!) ? (ulong)_client.Value : 0,
+            };
             var result = await _gateway.Dispatcher.DispatchAsync(_caller, request).ConfigureAwait(false);
             if (result.Rejection is { } rejection)
             {
@@ -123,19 +130,19 @@ internal sealed partial class GatewaySession
         {
             answer = ErrorOf(command, cause);
         }
+        if (notifies && (reply is null || !RoomRequest.ChangesOwnList(what, reply)) && _ownNotices.Cancel(Now)) Answer(ServerFrames.Rooms());
         Interlocked.Decrement(ref _unanswered);
         if (stay is null) Answer(answer);
         else Settle(command.Room!, stay, reply, answer, begins, former);
     }
 
     /// <summary>Where a stream begins that is to show the newest items alone; null where the room is streamed already, and goes on where it is.</summary>
-    private long? BeginOf(ClientFrame.Command command, RoomReply reply)
+    private long? BeginOf(ClientFrame.Command command, RoomReply reply) =>
+        Streams(command.Room!) ? null : RoomAccess.Of(command.Room!, reply).Clamp(reply.Head - command.Fields.Newest);
+
+    private bool Streams(string room)
     {
-        lock (_lock)
-        {
-            if (_rooms.ContainsKey(command.Room!) || _resuming.ContainsKey(command.Room!)) return null;
-        }
-        return RoomAccess.Of(command.Room!, reply).Clamp(reply.Head - command.Fields.Newest);
+        lock (_lock) return _rooms.ContainsKey(room) || _resuming.ContainsKey(room);
     }
 
     private static byte[] AnswerOf(ClientFrame.Command command, RoomReply reply, bool withMembers, long? begins, long at) => reply.Refusal == RoomRefusal.None
@@ -148,7 +155,7 @@ internal sealed partial class GatewaySession
             w.WriteNumber("members", reply.Members);
             w.WriteNumber("head", reply.Head);
         })
-        : ServerFrames.Error(command.Id, Rejections.Of(reply.Refusal, command.Room!));
+        : ServerFrames.Error(command.Id, Rejections.Of(reply, command.Room!));
 
     private void Settle(string room, Stay stay, RoomReply? reply, byte[] answer, long? begins, RoomAccess former) => _stays.Settle(room, stay, () =>
     {

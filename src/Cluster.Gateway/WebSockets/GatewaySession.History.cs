@@ -21,7 +21,7 @@ internal sealed partial class GatewaySession
         Result<RoomAccess> access;
         try
         {
-            access = await _gateway.Dispatcher.DispatchAsync(_caller, new AccessRequest(KeyOf(command.Room!)!)).AsTask()
+            access = await _gateway.Dispatcher.DispatchAsync(_caller, new AccessRequest(KeyOf(command.Room!)!) { AlsoAfterTheEnd = true }).AsTask()
                 .WaitAsync(HistoryPatience).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is TimeoutException or HostException { Kind: HostFailure.StoreUnavailable or HostFailure.Timeout })

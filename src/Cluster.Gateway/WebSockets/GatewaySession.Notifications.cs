@@ -10,11 +10,12 @@ internal sealed partial class GatewaySession : IPresenceListener
     private static readonly TimeSpan TypingEvery = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<string, TimeSpan> _typed = new(StringComparer.Ordinal);
+    private readonly OwnNotices _ownNotices = new();
 
-    /// <summary>Somebody else changed the list of the user's rooms.</summary>
+    /// <summary>The list of the user's rooms has changed.</summary>
     public void TellOfRooms()
     {
-        if (_tokenAt != default) Answer(ServerFrames.Rooms()); // The welcome comes first.
+        if (_tokenAt != default && !_ownNotices.TryTake(Now)) Answer(ServerFrames.Rooms()); // The welcome comes first.
     }
 
     public void TellOfTyping(RoomCursor cursor, string user)

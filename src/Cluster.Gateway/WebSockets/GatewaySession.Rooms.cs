@@ -165,6 +165,12 @@ internal sealed partial class GatewaySession
     /// ended, and a join would be told of before this.</summary>
     private RoomRelay? EndElsewhere(RoomCursor cursor, RoomEvent? leave = null)
     {
+        if (leave is LeftEvent { IsReplaced: true })
+        {
+            Answer(ServerFrames.Left(cursor.Room, "OtherDevice", $"You have joined {RoomKey.Describe(cursor.Room)} on another device."));
+            return End(cursor);
+        }
+
         var refusal = leave switch
         {
             ConferenceEvent.Did { Act: ConferenceAct.End } => RoomRefusal.Ended,

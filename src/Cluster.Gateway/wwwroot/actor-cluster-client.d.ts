@@ -14,11 +14,12 @@ export type MediaKind = 'audio' | 'camera' | 'screen';
 type Open<Known extends string> = Known | (string & {});
 
 export type ItemKind = Open<
-  | 'message' | 'edited' | 'deleted' | 'reacted' | 'pinned' | 'created' | 'joined' | 'left' | 'digest' | 'did' | 'data'
+  | 'message' | 'edited' | 'deleted' | 'reacted' | 'pinned' | 'created' | 'joined' | 'left' | 'digest' | 'did' | 'data' | 'blocked'
   | 'scheduled' | 'waits' | 'placed'>;
 
 export type ErrorCode = Open<
   | 'NoUser' | 'OtherUser' | 'Expired' | 'ForeignOrigin' | 'Unreachable' | 'Disposed' | 'ClientReset' | 'HandlerFailed' | 'TooManyWaiting'
+  | 'Blocked' | 'OtherDevice'
   | 'BadCommand' | 'BadRoomName' | 'FrameTooLong' | 'NotSupported' | 'NotInRoom' | 'NotInvited' | 'NotAllowed' | 'Removed' | 'Closed'
   | 'RoomExists' | 'RoomFull' | 'NoSuchMessage' | 'NoSuchFile' | 'FileTooLarge' | 'TextTooLong' | 'UnknownUser' | 'DataTooLarge'
   | 'DataTooDeep' | 'Filtered' | 'FilterFailed'>;
@@ -117,7 +118,15 @@ export interface Message extends Item {
 export interface Sequenced { seq: number }
 export interface Joined extends Sequenced { members: number; head: number; after: number }
 export interface HistoryPage { items: Item[]; head: number; begins: number; stale: boolean }
-export interface SearchPage { found: { room: Room; item: Message }[]; before: number }
+export interface SearchPage {
+  found: { room: Room; item: Message }[];
+  /** Continues with the next page; 0 on the last. A page may be short and not the last. */
+  before: number;
+  /** The server's index is off or still being built, so only the newest messages were searched. */
+  partial?: true;
+}
+export interface SearchOptions { room?: Room; author?: string; since?: Date | number; until?: Date | number; before?: number; limit?: number }
+export interface ListedRoom { room: string; title: string; topic: string; type: string; members: number; head: number }
 export interface RoomInfo { title: string; topic: string; type: string; data?: Json; members: number; head: number }
 export interface UserProfile { user: string; displayName: string; avatarUrl?: string }
 export interface PersonStatus { user: string; online: boolean; show: Availability; text: string; seen: number }
@@ -133,6 +142,8 @@ export interface OwnRoom {
   head: number;
   read: number;
   unread: number;
+  /** How many of the newest unread messages mention the user; absent for none. */
+  mentions?: number;
   at: number;
 }
 
@@ -185,8 +196,14 @@ export class ClusterClient {
   /** Replaces the room's type and data. What is absent is cleared. */
   setData(room: Room, content?: MessageContent): Promise<Sequenced>;
   info(room: Room): Promise<RoomInfo>;
-  members(room: Room, options?: { behind?: string; limit?: number }): Promise<{ members: { user: string; role: Role | '' }[] }>;
-  rooms(): Promise<{ rooms: OwnRoom[] }>;
+  members(room: Room, options?: { behind?: string; invited?: boolean; limit?: number }): Promise<{ members: { user: string; role: Role | '' }[] }>;
+  /** Up to 1,000. If there are more, the result's `after` continues. */
+  rooms(options?: { after?: number }): Promise<{ rooms: OwnRoom[]; after?: number }>;
+  /** The public rooms, if the server lists them. `behind` continues, and is empty on the last page. */
+  directory(text?: string, options?: { behind?: string; limit?: number }): Promise<{ rooms: ListedRoom[]; behind: string }>;
+  /** That user can neither write to this one directly nor invite them. */
+  block(user: string, options?: { off?: boolean }): Promise<Sequenced>;
+  blocked(): Promise<{ users: string[] }>;
 
   /** Resolves when the message is on stable storage. */
   say(room: Room, text: string, options?: MessageContent & { reply?: number; files?: readonly { id: string }[] }): Promise<Sequenced>;
@@ -206,7 +223,9 @@ export class ClusterClient {
 
   history(room: Room, after: number, limit: number): Promise<HistoryPage>;
   historyBefore(room: Room, before: number, limit: number): Promise<HistoryPage>;
-  search(text: string, options?: { room?: Room; before?: number; limit?: number }): Promise<SearchPage>;
+  search(text: string, options?: SearchOptions): Promise<SearchPage>;
+  /** The replies to a message, the newest first. */
+  thread(room: Room, seq: number, options?: { before?: number; limit?: number }): Promise<SearchPage>;
   pinnedMessages(room: Room, options?: { before?: number }): Promise<SearchPage>;
 
   /** Describes 1 to 500 users. Unknown users are left out. */
@@ -227,7 +246,8 @@ export class ClusterClient {
 }
 
 type ConferenceCommand =
-  | 'schedule' | 'join' | 'leave' | 'say' | 'history' | 'do' | 'state' | 'publish' | 'subscribe' | 'answer' | 'candidates' | 'stop';
+  | 'schedule' | 'reschedule' | 'join' | 'leave' | 'say' | 'delete' | 'history' | 'do' | 'state'
+  | 'publish' | 'subscribe' | 'answer' | 'candidates' | 'stop';
 
 /** The protocol without sockets and timers, for other transports. Each input appends what is to be done to `effects`. */
 export class ClientSession {

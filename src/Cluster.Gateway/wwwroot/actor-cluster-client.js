@@ -10,6 +10,7 @@
 // `room` is the name of a public room, or what privateRoom(id) and directRoom(user) give; addressOf(room) tells which it is.
 
 import { ClusterClientError, upload } from './actor-cluster-files.js';
+import { directRoom } from './actor-cluster-rooms.js';
 import { ClientSession, conferenceKey } from './actor-cluster-session.js';
 import { AccessTokens, subprotocolsOf } from './actor-cluster-tokens.js';
 
@@ -147,17 +148,31 @@ export class ClusterClient {
   /** The same for the newest items before `before`, in order. */
   historyBefore(room, before, limit) { return this.#run('history', room, { before, limit }); }
 
-  /** {found: [{room, item}], before}: messages with a text, the newest first; in one room, where `before` goes on, or in the user's own. */
-  search(text, { room = '', before, limit = 20 } = {}) { return this.#run('search', room, { text, limit, ...given({ before }) }); }
+  /** {found: [{room, item}], before}: messages with all words of a text, the newest first; in one room, or in all of the user's. */
+  search(text, { room = '', author, since, until, before, limit = 20 } = {}) {
+    return this.#run('search', room, { text, limit, ...given({ author, since: since && +since, until: until && +until, before }) });
+  }
+
+  /** {found, before}: the replies to a message, the newest first. */
+  thread(room, seq, { before, limit = 100 } = {}) { return this.#run('search', room, { reply: seq, limit, ...given({ before }) }); }
+
+  /** {rooms: [{room, title, topic, members}], behind}: the public rooms, if the server lists them. */
+  directory(text = '', { behind, limit = 50 } = {}) { return this.#run('directory', '', { text, limit, ...given({ behind }) }); }
+
+  /** {seq}: that user can neither write to this one directly nor invite them. off: ends that. */
+  block(user, { off = false } = {}) { return this.#run('block', directRoom(user), off ? { off } : {}); }
+
+  /** {users} whom this user has blocked. */
+  blocked() { return this.#run('blocked', ''); }
 
   /** {found: [{room, item}], before}: the pinned messages, the newest message first. */
   pinnedMessages(room, { before } = {}) { return this.#run('pinnedMessages', room, given({ before })); }
 
   /** {members: [{user, role}]}: by name, from the one after `behind`. */
-  members(room, { behind, limit = 500 } = {}) { return this.#run('members', room, { ...given({ behind }), limit }); }
+  members(room, { behind, invited, limit = 500 } = {}) { return this.#run('members', room, { ...given({ behind, invited }), limit }); }
 
   /** {rooms: [{room, title, role, invited, since, head, read, unread, at}]}: what the user is in or invited to. */
-  rooms() { return this.#run('rooms', ''); }
+  rooms({ after } = {}) { return this.#run('rooms', '', given({ after })); }
 
   /** {profiles: [{user, displayName, avatarUrl}]} of 1 to 500 users; unknown users are left out. */
   users(users) { return this.#run('users', '', { users }); }
@@ -182,7 +197,8 @@ export class ClusterClient {
     const room = conferenceKey(name);
     this.#conferences.set(room, listener);
     const run = kind => (fields = {}) => this.#run(kind, room, given(fields));
-    return Object.fromEntries(['schedule', 'join', 'leave', 'say', 'history', 'do', 'state', 'publish', 'subscribe', 'answer', 'candidates', 'stop'].map(kind => [kind, run(kind)]));
+    const kinds = ['schedule', 'reschedule', 'join', 'leave', 'say', 'delete', 'history', 'do', 'state', 'publish', 'subscribe', 'answer', 'candidates', 'stop'];
+    return Object.fromEntries(kinds.map(kind => [kind, run(kind)]));
   }
 
   /** Ends the client; commands without an answer are rejected, their effect is unknown. */

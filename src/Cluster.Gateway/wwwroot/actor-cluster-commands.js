@@ -5,9 +5,9 @@ import { addressOf, fieldOf, itemOf, roomOf } from './actor-cluster-rooms.js';
 
 /** These take effect once and in order; all others are simply asked again. */
 const ORDERED = new Set([
-  'create', 'join', 'leave', 'say', 'edit', 'delete', 'react', 'pinMessage', 'unpinMessage', 'do', 'schedule', 'setData',
+  'create', 'join', 'leave', 'say', 'edit', 'delete', 'react', 'pinMessage', 'unpinMessage', 'do', 'schedule', 'setData', 'block', 'reschedule',
 ]);
-const ROOMLESS = new Set(['presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew']);
+const ROOMLESS = new Set(['presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew', 'directory', 'blocked']);
 const isOrdered = command => ORDERED.has(command.kind);
 const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (kind === 'search' && room === ''); // All of one's own are looked through.
 export const opensRoom = command => command.kind === 'create' || command.kind === 'join';
@@ -205,11 +205,16 @@ export function answerOf({ kind }, frame) {
     case 'join': return { seq, members: frame.members ?? 0, head: frame.head ?? seq, after: frame.after ?? seq };
     case 'history': return { items: (frame.items ?? []).map(itemOf), head: frame.head ?? 0, begins: frame.begins ?? 0, stale: frame.stale === true };
     case 'pinnedMessages':
-    case 'search': return { found: (frame.found ?? []).map(entry => ({ room: roomOf(entry), item: itemOf(entry.item) })), before: frame.before ?? 0 };
+    case 'search': return {
+      found: (frame.found ?? []).map(entry => ({ room: roomOf(entry), item: itemOf(entry.item) })), before: frame.before ?? 0,
+      ...(frame.partial && { partial: true }),
+    };
+    case 'directory': return { rooms: frame.listed ?? [], behind: frame.behind ?? '' };
+    case 'blocked': return { users: frame.blocked ?? [] };
     case 'members': return { members: frame.members ?? [] };
     case 'attach':
     case 'file': return { url: frame.url ?? '' };
-    case 'rooms': return { rooms: (frame.rooms ?? []).map(ownRoomOf) };
+    case 'rooms': return { rooms: (frame.rooms ?? []).map(ownRoomOf), ...(frame.after && { after: frame.after }) };
     case 'presence': return { online: new Set(frame.online ?? []), unknown: frame.unknown ?? [] };
     case 'watch': return { seq, unknown: frame.unknown ?? [] };
     case 'users': return { profiles: frame.profiles ?? [] };
@@ -228,4 +233,5 @@ export function answerOf({ kind }, frame) {
 const ownRoomOf = raw => ({
   room: roomOf(raw), title: raw.title ?? '', role: raw.role ?? '', invited: raw.invited === true, type: raw.type ?? '',
   since: raw.since ?? 0, head: raw.head ?? 0, read: raw.read ?? 0, unread: raw.unread ?? 0, at: raw.at ?? 0,
+  ...(raw.mentions && { mentions: raw.mentions }),
 });

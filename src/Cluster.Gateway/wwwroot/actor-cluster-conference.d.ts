@@ -4,7 +4,7 @@ import type { ClusterClient, ErrorCode, HistoryPage, MediaKind, Message, Message
 
 export type ConferenceAction =
   | 'start' | 'end' | 'lock' | 'unlock' | 'pin' | 'unpin' | 'admit' | 'remove' | 'host' | 'unhost'
-  | 'mute' | 'unmute' | 'hand' | 'unhand' | 'send';
+  | 'mute' | 'unmute' | 'hand' | 'unhand' | 'send' | 'invite';
 
 export interface ConferencePlan {
   /** Unix time in milliseconds. */
@@ -55,16 +55,20 @@ export class Conference {
   /** One of the properties above has changed. */
   onChange: () => void;
   onMessage: (item: Message) => void;
+  onDeleted: (seq: number) => void;
   /** The database was rolled back: the messages after `after` are gone. */
   onRewound: (after: number) => void;
-  /** The conference has ended, or a host has removed the user. */
+  /** The conference has ended, a host has removed the user, or the user has joined on another device. */
   onEnded: (code: ErrorCode, message: string) => void;
 
   schedule(plan?: ConferencePlan): Promise<Sequenced>;
+  /** Moves the start. Without a time, the conference opens at once. */
+  reschedule(starts?: Date | number): Promise<Sequenced>;
   /** Resolves when the user is admitted. `onWaiting` is called once if they have to wait. */
-  join(onWaiting?: () => void): Promise<void>;
+  join(onWaiting?: (message: string) => void): Promise<void>;
   leave(): Promise<void>;
   say(text: string, content?: MessageContent): Promise<Sequenced>;
+  delete(seq: number): Promise<Sequenced>;
   do(act: ConferenceAction, options?: { whom?: string; media?: readonly MediaKind[] }): Promise<Sequenced>;
   history(after: number, limit: number): Promise<HistoryPage>;
 }

@@ -35,9 +35,11 @@ export class Conference {
     this.onChange = () => {};
     /** (item): a message of its chat, {seq, user, text, at}. */
     this.onMessage = () => {};
+    /** (seq): that message of its chat was deleted. */
+    this.onDeleted = () => {};
     /** (after): the server's database went back; messages after this sequence are gone. */
     this.onRewound = () => {};
-    /** (code, message): it ended, or a host removed this user. Whoever was away for too long comes back by himself. */
+    /** (code, message): it ended, a host removed this user, or the user joined on another device. Whoever was away for too long comes back by himself. */
     this.onEnded = () => {};
     this.#calls = client.conference(name, {
       onItems: items => this.#take(items), onEnded: (code, message) => this.#over(code, message), onRewound: after => this.#rewound(after),
@@ -49,7 +51,10 @@ export class Conference {
   /** Makes it, with this user its host. {starts, expected, peopleMax, lobby, media} */
   schedule(plan = {}) { return this.#calls.schedule(plan); }
 
-  /** Fulfilled when the user is in: where there is a lobby, when a host has let him in. onWaiting is called once if he must wait. */
+  /** Moves the start, as a host; without a time it opens at once. */
+  reschedule(starts) { return this.#calls.reschedule({ starts: starts && +starts }); }
+
+  /** Fulfilled when the user is in: where there is a lobby, when a host has let him in. onWaiting(message) is called once if the user must wait. */
   async join(onWaiting = () => {}) {
     const turn = ++this.#wants;
     for (let waits = false; turn === this.#wants; await new Promise(done => setTimeout(done, LOBBY_PAUSE_MS))) {
@@ -59,7 +64,7 @@ export class Conference {
         return;
       } catch (error) {
         if (error.code !== 'Waiting') throw error;
-        if (!waits) onWaiting();
+        if (!waits) onWaiting(error.message);
         waits = true;
       }
     }
@@ -74,7 +79,10 @@ export class Conference {
 
   say(text, { type, data } = {}) { return this.#calls.say({ text, type, data }); }
 
-  /** start, end, lock, unlock, admit, remove, host, unhost, mute, unmute, hand, unhand, or send with what is sent from now on. */
+  /** Deletes a message of its chat: the user's own, or as a host any. */
+  delete(seq) { return this.#calls.delete({ seq }); }
+
+  /** start, end, lock, unlock, invite, admit, remove, host, unhost, mute, unmute, hand, unhand, or send with what is sent from now on. */
   do(act, { whom, media } = {}) { return this.#calls.do({ act, ...(whom && { whom }), ...(media && { media }) }); }
 
   history(after, limit) { return this.#calls.history({ after, limit }); }
@@ -95,6 +103,7 @@ export class Conference {
   #take(items) {
     for (const item of items) {
       if (item.kind === 'message') this.onMessage(item);
+      else if (item.kind === 'deleted') this.onDeleted(item.of);
       else if (this.#isIn) this.#apply(item);
       else this.#early.push(item);
     }
@@ -123,7 +132,7 @@ export class Conference {
     if (act === 'lock' || act === 'unlock') this.locked = act === 'lock';
     else if (act === 'pin' || act === 'unpin') this.pinned = act === 'pin';
     else if (act === 'end') this.ended = true;
-    else if (act === 'admit') this.waiting.delete(whom);
+    else if (act === 'admit' || act === 'invite') this.waiting.delete(whom);
     else if (act === 'remove') {
       this.#gone(whom);
       this.hosts.delete(whom);

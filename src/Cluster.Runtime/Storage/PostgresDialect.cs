@@ -34,6 +34,8 @@ internal sealed class PostgresDialect : SqlDialect
 
     public override string IsFalse(string column) => $"NOT {column}";
 
+    public override string HasBytes(string column, string parameter) => $"position(@{parameter} IN {column}) > 0";
+
     public override string AmongUnlocked(string column, string query) => $"{column} = ANY(ARRAY({query} FOR UPDATE SKIP LOCKED))";
 
     public override string Among(string column, string parameter) => $"{column} = ANY(@{parameter})";

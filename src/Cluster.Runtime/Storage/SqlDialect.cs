@@ -43,6 +43,9 @@ internal abstract class SqlDialect
 
     public abstract string IsFalse(string column);
 
+    /// <summary>The condition that a column of bytes contains those of a parameter.</summary>
+    public abstract string HasBytes(string column, string parameter);
+
     /// <summary>The condition that a column is among a query's rows, passing over those that another transaction has locked.</summary>
     public abstract string AmongUnlocked(string column, string query);
 

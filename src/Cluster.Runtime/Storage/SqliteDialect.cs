@@ -36,6 +36,8 @@ internal sealed class SqliteDialect : SqlDialect
 
     public override string IsFalse(string column) => $"{column} = 0";
 
+    public override string HasBytes(string column, string parameter) => $"instr({column}, @{parameter}) > 0";
+
     public override string AmongUnlocked(string column, string query) => $"{column} IN ({query})";
 
     public override string Among(string column, string parameter) => $"{column} IN (SELECT value FROM json_each(@{parameter}))";

@@ -124,7 +124,7 @@ function noteOf({ kind, user, act, whom, text, joined, left, members, off }) {
   const note = element('span', '', 'note');
   if (kind === 'digest') note.textContent = `${joined} joined, ${left} left; ${members} members`;
   else if (act === 'remove' && whom === user) note.append(apart(user), ' declined the invitation');
-  else note.append(apart(user || 'System'), ` ${{ created: 'made the room', data: "changed the room's data", joined: 'joined', left: 'left', pinned: off ? 'unpinned a message' : 'pinned a message' }[kind] ?? ACTS[act] ?? 'changed something'}`);
+  else note.append(apart(user || 'System'), ` ${{ created: 'made the room', data: "changed the room's data", blocked: off ? 'ended the block' : 'blocked further messages', joined: 'joined', left: 'left', pinned: off ? 'unpinned a message' : 'pinned a message' }[kind] ?? ACTS[act] ?? 'changed something'}`);
   if (whom && whom !== user) note.append(' ', apart(whom));
   if (text) note.append(' ', apart(`“${text}”`));
   return note;

@@ -33,12 +33,13 @@ export class Search {
     const turn = ++this.#turn;
     const text = this.#parts.input.value.trim();
     if (!text) return;
-    const { found } = await this.#client.search(text, { limit: FOUND_MAX });
+    const { found, before, partial } = await this.#client.search(text, { limit: FOUND_MAX });
     if (turn !== this.#turn) return;
     this.#show(true);
     this.#parts.list.replaceChildren(...found.map(({ room, item }) => entryOf(labelOf(room), item, text, () => choose(room, item))));
     this.#stop();
     this.#parts.facts.textContent = found.length === 0 ? 'Nothing was found.' : found.length === FOUND_MAX ? `The newest ${FOUND_MAX} messages` : `${found.length} ${found.length === 1 ? 'message' : 'messages'}`;
+    if (partial || (before && found.length < FOUND_MAX)) this.#parts.facts.append(' (Older messages were not searched.)');
   }
 
   /** The rooms are shown again. */
@@ -66,8 +67,9 @@ function entryOf(label, item, words, choose) {
 
 /** What stands near the words. */
 function partOf(text, words) {
-  const at = Math.max(0, text.toLowerCase().indexOf(words.toLowerCase()));
-  const [from, to] = [Math.max(0, at - BEFORE), at + words.length];
+  const word = [words, ...words.split(/\s+/)].find(one => text.toLowerCase().includes(one.toLowerCase())) ?? '';
+  const at = text.toLowerCase().indexOf(word.toLowerCase());
+  const [from, to] = [Math.max(0, at - BEFORE), at + word.length];
   const made = apart('', 'text');
   made.append(`${from > 0 ? '…' : ''}${text.slice(from, at).toWellFormed()}`, element('mark', text.slice(at, to)), `${text.slice(to, from + SHOWN).toWellFormed()}${text.length > from + SHOWN ? '…' : ''}`);
   return made;

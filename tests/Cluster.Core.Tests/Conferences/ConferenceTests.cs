@@ -84,7 +84,7 @@ public class ConferenceTests
         Apply(conference, new ConferenceCommand.Schedule("ann", new ConferencePlan { PeopleMax = 2, Media = MediaKinds.Audio }), 1);
         Apply(conference, new JoinCommand("bob"), 2);
         Apply(conference, new JoinCommand("cid"), 3);
-        Assert.Equal(RoomRefusal.RoomFull, conference.Decide(new JoinCommand("ann"), 0).Refusal);
+        Assert.Equal(RoomRefusal.RoomFull, conference.Decide(new JoinCommand("dan"), 0).Refusal);
         Assert.Equal(RoomRefusal.MediaNotAllowed, conference.Decide(new ConferenceCommand.Do("bob", ConferenceAct.Send, Sends: MediaKinds.Audio | MediaKinds.Camera), 0).Refusal);
         Assert.NotNull(conference.Decide(new ConferenceCommand.Do("bob", ConferenceAct.Send, Sends: MediaKinds.Audio), 0).Event);
     }

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
-using ActorCluster.Tests.Hosting;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Tests.Membership;

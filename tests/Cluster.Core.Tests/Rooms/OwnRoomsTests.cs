@@ -1,4 +1,6 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
 
@@ -107,6 +109,58 @@ public abstract class OwnRoomsTests : IDisposable
         Assert.Empty(await FindAsync("eve", "apple"));
 
         async Task<string[]> FindAsync(string user, string text, int limit = 20) => [.. (await rooms.SearchAsync(user, text, limit)).Select(f => f.Entry.Text)];
+    }
+
+    [Fact]
+    public async Task Own_and_deleted_messages_are_not_unread_and_mentions_are_counted()
+    {
+        await using var node = await RoomNode.StartAsync(_store.Address);
+        var rooms = node.Client;
+        await node.Host.SetDisplayNameAsync("u17", "山田太郎");
+        foreach (var user in (string[])["u17", "vic"]) await rooms.JoinAsync("raku", user);
+        await rooms.DeleteAsync("raku", "vic", (await rooms.SayAsync("raku", "vic", "@u17 oops")).Seq);
+        foreach (var text in (string[])["＠山田太郎さん", "@U17, look", "@u170 and info@u17.example"]) await rooms.SayAsync("raku", "vic", text);
+        await rooms.SayAsync("raku", "u17", "@u17 myself");
+
+        Assert.Equal([(3, 2)], (await rooms.RoomsOfAsync("u17")).Select(room => (room.Unread, room.Mentions)));
+        Assert.Equal([(1, 0)], (await rooms.RoomsOfAsync("vic")).Select(room => (room.Unread, room.Mentions)));
+    }
+
+    [Fact]
+    public async Task Invitations_displace_no_membership_and_a_cut_list_can_be_continued()
+    {
+        await using var node = await RoomNode.StartAsync(_store.Address);
+        await node.Client.JoinAsync("own", "lea");
+        using (var journal = new FilledJournal(_store))
+            await Task.WhenAll(Enumerable.Range(0, 1_005).Select(number => journal.AddAsync($"spam{number}", new CreatedEvent("max"))).ToList());
+        var members = _store.Address.Table("ac_member");
+        _store.Execute($"INSERT INTO {members} SELECT 'lea', room, 0, role, 0 FROM {members} WHERE user_name = 'max'");
+        var calls = new TrustedCalls(node.Host);
+
+        var first = await calls.SendAsync("lea", new OwnRoomsRequest(), default);
+        var second = await calls.SendAsync("lea", new OwnRoomsRequest(first.Next), default);
+
+        Assert.Contains(first.Rooms, room => room.Room == "own");
+        Assert.Equal((1_006, 0), (first.Rooms.Concat(second.Rooms).DistinctBy(room => room.Room).Count(), second.Next));
+    }
+
+    [Fact]
+    public async Task The_directory_has_the_public_rooms_with_members_in_pages()
+    {
+        await using var node = await RoomNode.StartAsync(_store.Address);
+        var rooms = node.Client;
+        await rooms.CreateAsync("a", "ann", "Projekt X");
+        await rooms.CreateAsync("b", "ann", topic: "Alles über PROJEKTE");
+        foreach (var room in (string[])["c", "projekt-leer", "projekt-y", RoomName.Private("projekt")]) await rooms.CreateAsync(room, "ann");
+        await rooms.LeaveAsync("projekt-leer", "ann");
+
+        var first = await rooms.DirectoryAsync("proj", limit: 2);
+        var second = await rooms.DirectoryAsync("proj", first.Next, limit: 2);
+
+        Assert.Equal(["a", "b", "projekt-y"], first.Rooms.Concat(second.Rooms).Select(room => room.Room));
+        Assert.Equal("", second.Next);
+        Assert.Equal(["b"], (await rooms.DirectoryAsync("uber")).Rooms.Select(room => room.Room));
+        Assert.Empty((await rooms.FindMessagesAsync("bob", new() { Room = "a", Text = "x" })).Messages);
     }
 
     public void Dispose() => _store.Dispose();

@@ -222,8 +222,8 @@ public sealed class RoomActorTests : TestKit
         Tell(room, 2, new JoinCommand("bob"));
         Tell(room, 3, new LeaveCommand("ann"));
         var items = new List<RoomItem>();
-        while (items.Count < 3) items.AddRange((await FishForMessageAsync(m => m is RoomNews)) is RoomNews news ? news.Items : []);
-        Assert.Equal([(1, 1), (2, 2), (3, 1)], items.Select(i => (i.Seq, i.MembersAfter)));
+        while (items.Count < 4) items.AddRange((await FishForMessageAsync(m => m is RoomNews)) is RoomNews news ? news.Items : []);
+        Assert.Equal([(1, 1), (2, 2), (3, 1), (4, 1)], items.Select(i => (i.Seq, i.MembersAfter))); // The last makes bob the owner.
     }
 
     [Fact]

@@ -87,7 +87,7 @@ public class RoomMemoryTests
                     _ => new SayCommand(user, "hi"),
                 }));
             calls.Add(call);
-            if (_room.Take(call.Command, call.Id, IRoomHost.Unordered, i).Stored is { } stored) events.Add(stored);
+            if (_room.Take(call.Command, call.Id, IRoomHost.Unordered, i) is { Stored: { } stored } turn) events.AddRange(turn.Several ?? [stored]);
             if (random.Next(1_000) == 0) snapshot = (_room.Head, _room.Save(i));
         }
 

@@ -2,6 +2,7 @@ using System.Data.Common;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 using Npgsql;
@@ -60,6 +61,6 @@ internal sealed class TestStore : IDisposable
     private void Prepare()
     {
         foreach (var statement in (string[])[.. JournalSchema.Statements(Address), .. RoomSchema.Statements(Address), .. RoomSchema.ForApplications(Address),
-            .. FileStore.Statements(Address), .. PresenceStore.Statements(Address)]) Execute(statement);
+            .. RoomSchema.ForConversations(Address), .. new IndexTables(Address).Statements, .. FileStore.Statements(Address), .. PresenceStore.Statements(Address)]) Execute(statement);
     }
 }

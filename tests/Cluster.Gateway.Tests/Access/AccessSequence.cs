@@ -82,6 +82,12 @@ internal sealed class AccessSequence : IAsyncDisposable
     {
         if (await AskAsync(from, "join") is not { } joined) return;
         if (!_model.MayJoin(from.User)) Violate($"forbidden: {from.User} joined");
+        if (_kind == "conference" && SeqOf(joined) > _model.StayOf(from.User)?.Since) // This device takes the call over.
+        {
+            _model.Left(from.User, SeqOf(joined) - 1);
+            await EndStreamsAsync(from.User);
+        }
+
         _model.Joined(from.User, SeqOf(joined));
         from.Follow(from.FollowsAfter ?? Math.Max(leastAfter, SeqOf(joined)));
         await from.CatchUpAsync();

@@ -6,11 +6,12 @@ using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 
 /// <summary>One node of a <see cref="MemoryCluster"/>: all that the gateway needs of a node.</summary>
-internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost, IGatewayNode
+internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost, IGatewayNode, IMessageSearch
 {
     public const string Secret = "a secret of the tests and long enough";
 
@@ -77,15 +78,27 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => cluster.ReadAsync(room, after, limit);
 
-    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user) => Task.FromResult(cluster.IsStoreAway ? null : cluster.Lists.Of(user, room => cluster.Room(room).Journal));
+    public IMessageSearch Search => this;
 
-    public Task<IReadOnlyList<(string Room, RoomItem Item)>?> SearchAsync(string user, string text, int limit) => Task.FromResult<IReadOnlyList<(string Room, RoomItem Item)>?>(
-        [.. cluster.Lists.Of(user, room => cluster.Room(room).Journal).SelectMany(r => cluster.Room(r.Room).Find(text).Select(item => (r.Room, item))).Take(limit)]);
+    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0) =>
+        Task.FromResult(cluster.IsStoreAway ? null : cluster.Lists.Of(user, room => cluster.Room(room).Journal));
 
-    public Task<(IReadOnlyList<RoomItem> Found, long Before)?> SearchAsync(string room, string text, long before, long from, int limit) =>
-        Task.FromResult<(IReadOnlyList<RoomItem> Found, long Before)?>(([.. cluster.Room(room).Find(text).Where(i => i.Seq < before && i.Seq >= from).Take(limit)], 0));
+    public Task<MessagePage> InRoomsOfAsync(string user, MessageQuery query, long before, int limit) => Task.FromResult(new MessagePage(
+        [.. cluster.Lists.Of(user, room => cluster.Room(room).Journal).SelectMany(own => Find(own.Room, query)).Take(limit)]));
 
-    public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit) => Task.FromResult(cluster.IsStoreAway ? null : cluster.Lists.In(room, behind, limit));
+    public Task<MessagePage> InRoomAsync(string room, MessageQuery query, long before, long from, int limit) =>
+        Task.FromResult(new MessagePage([.. Find(room, query).Where(hit => hit.Item.Seq < before && hit.Item.Seq >= from).Take(limit)]));
+
+    public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false) =>
+        Task.FromResult(cluster.IsStoreAway ? null : cluster.Lists.In(room, behind, limit));
+
+    public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") => Task.FromResult<IReadOnlyList<string>?>([]);
+
+    public Task<bool> HideAsync(string room, string user, long upTo) => Task.FromResult(true);
+
+    public void Notice(string user) => cluster.Lists.Notice(user);
+
+    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) => throw new NotSupportedException("Tested on a real node.");
 
     public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) => throw new NotSupportedException("Tested on a real node.");
 
@@ -136,6 +149,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
         cluster.Watchers[listener] = users;
         if (users.Count > 0) listener.PresenceChanged([.. users.Select(cluster.PresenceOf)]);
     }
+
+    private IEnumerable<SearchHit> Find(string room, MessageQuery query) =>
+        cluster.Room(room).Journal.Where(query.Matches).Reverse().Select(item => new SearchHit(room, item));
 
     private void Count(string user, int change)
     {

@@ -12,6 +12,8 @@ internal sealed class MemoryLists
     /// <summary>Told of users whose list somebody else has changed.</summary>
     public event Action<string>? Changed;
 
+    public void Notice(string user) => Changed?.Invoke(user);
+
     public void Note(string room, MemberChange change, string by)
     {
         if (change.User.Length == 0)

@@ -105,12 +105,6 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         lock (_lock) return [.. _journal.Skip((int)Math.Clamp(after - _cut, 0, _journal.Count)).Take(limit).Select(Copy)];
     }
 
-    /// <summary>Messages with a text, the newest first.</summary>
-    public IReadOnlyList<RoomItem> Find(string text)
-    {
-        lock (_lock) return [.. _journal.Where(i => i.Event is SaidEvent said && said.Text.Contains(text, StringComparison.OrdinalIgnoreCase)).Reverse()];
-    }
-
     /// <summary>Drops all items but the newest ones, as a retention does.</summary>
     public void Keep(int newest)
     {
@@ -136,7 +130,8 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         if (decision.Event is null)
         {
             client.Handled(id.Sequence);
-            var refusal = new RoomReply(decision.Refusal, decision.KnownSeq, _room.Members) { Head = _decided, ReadsFrom = _room.ReadsFrom(command.User) };
+            var refusal = new RoomReply(decision.Refusal, decision.KnownSeq, _room.Members)
+            { Head = _decided, ReadsFrom = _room.ReadsFrom(command.User), Remark = decision.KnownSeq > 0 ? ReplyRemark.AlreadyIn : ReplyRemark.None };
             return () => answer.SetResult(refusal);
         }
         if (client.HasHandled(id.Sequence) && after != IRoomHost.Unordered) return TooOld; // A later one took effect: now it would turn their order round.

@@ -25,19 +25,37 @@ public class RateTests
     [Fact]
     public async Task A_flood_is_refused_for_the_moment_with_the_reason()
     {
-        await using var node = await TestNode.StartAsync(new MemoryHost("node1", new MemoryCluster()) { UserMessages = 2, RoomMessages = 3 });
+        await using var node = await TestNode.StartAsync(new MemoryHost("node1", new MemoryCluster()) { UserMessages = 3, RoomMessages = 3 });
         await using var ann = await RawClient.GreetAsync(node.Url, "ann");
         await using var bob = await RawClient.GreetAsync(node.Url, "bob");
         await ann.AskAsync(1, "\"cmd\":\"join\",\"room\":\"raku\"");
         await bob.AskAsync(1, "\"cmd\":\"join\",\"room\":\"raku\"");
         for (var i = 2; i <= 3; i++) Assert.Equal("ok", (string?)(await ann.AskAsync(i, "\"cmd\":\"say\",\"text\":\"hi\",\"room\":\"raku\""))["op"]);
         var refused = await ann.AskAsync(4, "\"cmd\":\"say\",\"text\":\"hi\",\"room\":\"raku\"");
-        Told(refused, "err", "Busy", "You have sent 2 messages within a minute");
+        Told(refused, "err", "Busy", "You have sent 3 messages and changes within a minute");
         Assert.True((bool?)refused["retry"]);
-        Assert.InRange((int)refused["afterMs"]!, 20_000, 30_000);
+        Assert.InRange((int)refused["afterMs"]!, 10_000, 20_000);
         Assert.Equal("ok", (string?)(await bob.AskAsync(2, "\"cmd\":\"say\",\"text\":\"hi\",\"room\":\"raku\""))["op"]);
         Told(await bob.AskAsync(3, "\"cmd\":\"say\",\"text\":\"hi\",\"room\":\"raku\""), "err", "Busy", "Room raku takes 3 messages a minute");
         Assert.Equal("ok", (string?)(await ann.AskAsync(5, "\"cmd\":\"leave\",\"room\":\"raku\""))["op"]);
+    }
+
+    [Theory]
+    [InlineData("'cmd':'create','room':'new#'")]
+    [InlineData("'cmd':'join','room':'new#'")]
+    [InlineData("'cmd':'do','room':'raku','act':'topic','text':'#'")]
+    [InlineData("'cmd':'do','room':'raku','act':'invite','whom':'user#'")]
+    [InlineData("'cmd':'status','show':'away','text':'#'")]
+    public async Task All_that_stores_or_notifies_counts_but_a_repeated_join_does_not(string command)
+    {
+        await using var node = await TestNode.StartAsync(new MemoryHost("node1", new MemoryCluster()) { UserMessages = 3 });
+        await using var ann = await RawClient.GreetAsync(node.Url, "ann");
+        for (var id = 1; id <= 5; id++) await ann.AskAsync(id, "\"cmd\":\"join\",\"room\":\"raku\"");
+
+        List<string?> codes = [];
+        for (var id = 6; id <= 8; id++) codes.Add((string?)(await ann.AskAsync(id, command.Replace('\'', '"').Replace("#", $"{id}")))["code"]);
+
+        Assert.Equal([null, null, "Busy"], codes);
     }
 
     [Fact]

@@ -21,7 +21,7 @@ internal sealed record HistoryRequest(string Room, long From, bool IsBackwards, 
 
     public override async Task<Result<HistorySlice>> HandleAsync(RequestContext context)
     {
-        var (access, denied) = await new AccessRequest(Room!).HandleAsync(context).ConfigureAwait(false);
+        var (access, denied) = await new AccessRequest(Room!) { AlsoAfterTheEnd = true }.HandleAsync(context).ConfigureAwait(false);
         if (denied is not null) return denied;
         var last = IsBackwards ? Math.Min(From - 1, access.Head) : access.Head;
         var after = access.Clamp(IsBackwards ? last - Limit : From);

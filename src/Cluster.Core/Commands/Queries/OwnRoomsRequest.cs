@@ -1,10 +1,19 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>The rooms and conferences that the caller is a member of or invited to.</summary>
-internal sealed record OwnRoomsRequest() : Request<IReadOnlyList<OwnRoom>>(Room: null)
+/// <param name="Rooms">The most recently active first.</param>
+/// <param name="Next">How many rooms the next page skips; 0 if this is the last.</param>
+internal sealed record OwnRoomsPage(IReadOnlyList<OwnRoom> Rooms, long Next);
+
+/// <summary>A page of the rooms and conferences that the caller is a member of or invited to. Memberships fill the pages first.</summary>
+internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Room: null)
 {
-    public override async Task<Result<IReadOnlyList<OwnRoom>>> HandleAsync(RequestContext context) =>
-        await context.Host.RoomsOfAsync(context.Caller.User).ConfigureAwait(false) is { } rooms ? Result.Of(rooms) : Rejections.DatabaseUnavailable();
+    public override async Task<Result<OwnRoomsPage>> HandleAsync(RequestContext context)
+    {
+        if (await context.Host.RoomsOfAsync(context.Caller.User, Skip).ConfigureAwait(false) is not { } rooms) return Rejections.DatabaseUnavailable();
+        var page = rooms.Take(OwnRooms.RoomsMax).OrderByDescending(room => room.At).ToList();
+        return Result.Of(new OwnRoomsPage(page, rooms.Count > page.Count ? Skip + page.Count : 0));
+    }
 }

@@ -1,5 +1,6 @@
 using ActorCluster.Chat;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 
 namespace ActorCluster.Commands;
 
@@ -16,11 +17,11 @@ internal sealed record PinnedMessagesRequest(string Room, long Before = 0) : Req
         if (denied is not null) return denied;
 
         var pinned = standing.State as PinnedMessages ?? PinnedMessages.None;
-        var found = new List<(string Room, RoomItem Item)>();
+        var found = new List<SearchHit>();
         foreach (var seq in pinned.Seqs.Where(seq => access.Covers(seq) && (Before == 0 || seq < Before)).OrderDescending())
         {
             if (await context.Host.ReadAsync(room, seq - 1, 1).ConfigureAwait(false) is not { } items) return Rejections.DatabaseUnavailable();
-            if (items is [{ Event: SaidEvent { IsDeleted: false } } item] && item.Seq == seq) found.Add((room, item));
+            if (items is [{ Event: SaidEvent { IsDeleted: false } } item] && item.Seq == seq) found.Add(new SearchHit(room, item));
         }
         return Result.Of(new MessagePage(found));
     }

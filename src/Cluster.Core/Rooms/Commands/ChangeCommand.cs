@@ -2,7 +2,7 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>A command about an earlier message of a chat room. The room's actor looks the message up before the rules decide.</summary>
+/// <summary>A command about an earlier message. The room's actor looks the message up before the rules decide.</summary>
 /// <param name="User">The user who acts.</param>
 /// <param name="Of">The message's sequence number.</param>
 internal abstract record ChangeCommand(string User, long Of) : RoomCommand(User)
@@ -11,7 +11,7 @@ internal abstract record ChangeCommand(string User, long Of) : RoomCommand(User)
     public SaidEvent? Original { get; init; }
 
     public override Rejection? Validate(RoomKind kind) =>
-        kind == RoomKind.Conference ? Rejection.Invalid("room", "Messages of a conference cannot be changed or pinned.") : null;
+        kind == RoomKind.Conference ? Rejection.Invalid("room", "Messages of a conference can only be deleted.") : null;
 }
 
 /// <summary>An earlier message reads differently from here on. Its row is rewritten in the same commit.</summary>

@@ -21,6 +21,9 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
     /// <summary>As <see cref="CustomData"/> keeps it.</summary>
     public string Data { get; init; } = "";
 
+    /// <inheritdoc cref="JoinCommand.Device" />
+    public ulong Device { get; init; }
+
     public override uint Mark => MarkOf("create");
 
     public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
@@ -53,6 +56,12 @@ internal sealed record CreatedEvent(string User) : RoomEvent(User)
     /// <summary>As <see cref="CustomData"/> keeps it.</summary>
     public string Data { get; init; } = "";
 
+    /// <inheritdoc cref="JoinCommand.Device" />
+    public ulong Device { get; init; }
+
+    /// <inheritdoc cref="JoinedEvent.IsAdmin" />
+    public bool IsAdmin { get; init; }
+
     public override string Kind => "created";
 
     public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
@@ -66,8 +75,8 @@ internal sealed class CreateCodec : IRoomCodec
     {
         codecs.Command<CreateCommand>(
             0, "Create",
-            create => new() { Attended = create.IsAttended, Title = create.Title, Topic = create.Topic, Type = create.Type, Data = create.Data },
-            wire => new(wire.User) { IsAttended = wire.Attended, Title = wire.Title, Topic = wire.Topic, Type = wire.Type, Data = wire.Data });
+            create => new() { Attended = create.IsAttended, Title = create.Title, Topic = create.Topic, Type = create.Type, Data = create.Data, Device = create.Device },
+            wire => new(wire.User) { IsAttended = wire.Attended, Title = wire.Title, Topic = wire.Topic, Type = wire.Type, Data = wire.Data, Device = wire.Device });
         codecs.Event<CreatedEvent>(
             "room.created.v1",
             created => new()
@@ -78,6 +87,8 @@ internal sealed class CreateCodec : IRoomCodec
                 Topic = created.Topic,
                 Type = created.Type,
                 Data = created.Data,
+                Device = created.Device,
+                Admin = created.IsAdmin,
             },
             wire => new(wire.User)
             {
@@ -87,6 +98,8 @@ internal sealed class CreateCodec : IRoomCodec
                 Topic = wire.Topic,
                 Type = wire.Type,
                 Data = wire.Data,
+                Device = wire.Device,
+                IsAdmin = wire.Admin,
             });
     }
 }

@@ -8,6 +8,8 @@ namespace ActorCluster.Rooms;
 internal sealed record DeleteCommand(string User, long Of) : ChangeCommand(User, Of)
 {
     public override uint Mark => MarkOf("delete", number: Of);
+
+    public override Rejection? Validate(RoomKind kind) => null;
 }
 
 /// <summary>A message's text, data, reactions and files are gone.</summary>

@@ -57,7 +57,7 @@ internal sealed class EditCodec : IRoomCodec
             edit => new() { Of = edit.Of, Text = edit.Text, Data = edit.Data },
             wire => new(wire.User, wire.Of, wire.Text) { Data = wire.Data });
         codecs.Event<EditedEvent>(
-            "room.edited.v1",
+            RoomWire.Edited,
             edited => edited.Text is null ? new() { Of = edited.Of } : new() { Of = edited.Of, Text = edited.Text, Data = edited.Data },
             wire => new(wire.User, wire.Of, wire.HasText ? wire.Text : null) { Data = wire.Data });
     }

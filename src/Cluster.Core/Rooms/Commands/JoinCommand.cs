@@ -10,6 +10,9 @@ internal sealed record JoinCommand(string User) : RoomCommand(User)
     /// <summary>The user comes over a connection. A conference removes them once they have none; a chat room does not.</summary>
     public bool IsAttended { get; init; }
 
+    /// <summary>Tells a user's clients apart, because a conference admits one of them at a time; 0 for none.</summary>
+    public ulong Device { get; init; }
+
     public override uint Mark => MarkOf("join");
 
     public override CommandIntent? Intent => CommandIntent.Join;
@@ -20,6 +23,12 @@ internal sealed record JoinedEvent(string User) : RoomEvent(User)
 {
     /// <inheritdoc cref="JoinCommand.IsAttended" />
     public bool IsAttended { get; init; }
+
+    /// <inheritdoc cref="JoinCommand.Device" />
+    public ulong Device { get; init; }
+
+    /// <summary>In a conference: the user is an administrator.</summary>
+    public bool IsAdmin { get; init; }
 
     public override string Kind => "joined";
 
@@ -32,11 +41,11 @@ internal sealed class JoinCodec : IRoomCodec
     {
         codecs.Command<JoinCommand>(
             1, "Join",
-            join => new() { Attended = join.IsAttended },
-            wire => new(wire.User) { IsAttended = wire.Attended });
+            join => new() { Attended = join.IsAttended, Device = join.Device },
+            wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device });
         codecs.Event<JoinedEvent>(
             "room.joined.v1",
-            joined => new() { Attended = joined.IsAttended },
-            wire => new(wire.User) { IsAttended = wire.Attended });
+            joined => new() { Attended = joined.IsAttended, Device = joined.Device, Admin = joined.IsAdmin },
+            wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device, IsAdmin = wire.Admin });
     }
 }

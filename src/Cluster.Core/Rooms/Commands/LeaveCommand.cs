@@ -13,6 +13,9 @@ internal sealed record LeaveCommand(string User) : RoomCommand(User)
 /// <summary>The user is no member any more.</summary>
 internal sealed record LeftEvent(string User) : RoomEvent(User)
 {
+    /// <summary>In a conference: the user joins on another device with the next event.</summary>
+    public bool IsReplaced { get; init; }
+
     public override string Kind => "left";
 
     public override bool EndsMembershipOf(string user) => user == User;
@@ -25,6 +28,6 @@ internal sealed class LeaveCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<LeaveCommand>(2, "Leave", _ => new(), wire => new(wire.User));
-        codecs.Event<LeftEvent>("room.left.v1", _ => new(), wire => new(wire.User));
+        codecs.Event<LeftEvent>("room.left.v1", left => new() { Off = left.IsReplaced }, wire => new(wire.User) { IsReplaced = wire.Off });
     }
 }

@@ -1,4 +1,4 @@
-namespace ActorCluster.Feed;
+namespace ActorCluster.Rooms;
 
 /// <summary>Which members a text mentions by <c>@id</c> or <c>@display name</c>, in any case.</summary>
 internal static class Mentions
@@ -8,7 +8,7 @@ internal static class Mentions
 
     public static IEnumerable<string> In(string text, IReadOnlyList<(string User, string Name)> members) =>
         Enumerable.Range(0, text.Length)
-            .Where(at => text[at] == '@' && (at == 0 || !char.IsAsciiLetterOrDigit(text[at - 1]))) // Not in a mail address.
+            .Where(at => text[at] is '@' or '＠' && (at == 0 || !char.IsAsciiLetterOrDigit(text[at - 1]))) // Not in a mail address.
             .Take(Max)
             .SelectMany(at => NamedAt(text, at + 1, members))
             .Distinct(StringComparer.Ordinal)

@@ -1,6 +1,6 @@
-using ActorCluster.Feed;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Tests.Feed;
+namespace ActorCluster.Tests.Rooms;
 
 public sealed class MentionsTests
 {

@@ -1,0 +1,54 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+
+namespace ActorCluster.Cli.Verbs;
+
+/// <summary>Export and erasure of one user's data.</summary>
+internal static class UserVerb
+{
+    private static readonly TimeSpan s_lookEvery = TimeSpan.FromMilliseconds(500);
+
+    public static Command Make(Command erasures) => new("user", "Exports or erases a user's data.") { Export(), Erase(), erasures };
+
+    private static Argument<string> User() => new("user") { Description = "The user's id, exactly as it is stored." };
+
+    private static Command Export()
+    {
+        var (user, file) = (User(), new Argument<string>("file") { Description = "A new ZIP file." });
+        var verb = new Command("export", "Writes a user's profile, messages and files into a ZIP file.") { user, file };
+        verb.SetAction(async (given, _) =>
+        {
+            var path = given.GetRequiredValue(file);
+            await new NodeCall(given).DownloadAsync($"export?user={Uri.EscapeDataString(given.GetRequiredValue(user))}", path).ConfigureAwait(false);
+            Output.Of(given).Show(new JsonObject { ["file"] = path }, people => people.Line(path));
+        });
+        return verb;
+    }
+
+    private static Command Erase()
+    {
+        var (user, yes) = (User(), new Option<bool>("--yes") { Description = "Confirms it." });
+        var verb = new Command("erase", "Deletes a user's messages, files, reactions and status for good, and waits until that is done.") { user, yes };
+        verb.SetAction((given, _) =>
+        {
+            if (!given.GetValue(yes)) throw new RefusalException("an erasure cannot be undone. Add --yes to go ahead.");
+            KeyValuePair<string, string?>[] asked = [new("user", given.GetValue(user))];
+            var call = new NodeCall(given);
+            return call.ActAsync("erase", asked, () => WaitAsync(call, asked));
+        });
+        return verb;
+    }
+
+    private static async Task<JsonObject> WaitAsync(NodeCall call, KeyValuePair<string, string?>[] asked)
+    {
+        while (true)
+        {
+            await Task.Delay(s_lookEvery).ConfigureAwait(false);
+            var erasure = (await call.ViewAsync("erasures", asked).ConfigureAwait(false))["erasures"]?.AsArray().FirstOrDefault()
+                ?? throw new RefusalException("the database has lost the request. Run this again.");
+            if ($"{erasure["state"]}" != "Done") continue;
+            var deleted = $"{erasure["messages"]}" is var count and not "0" ? $"{count} messages were deleted." : "It had no messages; capitals count in an id.";
+            return new JsonObject { ["done"] = true, ["reason"] = $"User {erasure["user"]} is erased. {deleted} {erasure["remains"]}".TrimEnd() };
+        }
+    }
+}

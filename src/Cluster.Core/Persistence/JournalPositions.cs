@@ -1,0 +1,30 @@
+using ActorCluster.Storage;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>For those who follow the journal by its positions (<c>ordering</c>).</summary>
+/// <remarks>
+/// PostgreSQL assigns a position before the commit, so a missing one may be a commit that is late, or one that failed. A writer holds its
+/// lock on the table from before it takes a position until its rows are visible. So once all transactions have ended that held that lock
+/// after a position was visible, nothing can appear below it. This needs no timeout, and nothing of the writers.
+/// </remarks>
+internal static class JournalPositions
+{
+    /// <summary>Selects the newest position. It passes over temporary rows, whose positions SQLite reuses.</summary>
+    public static string Newest(StoreAddress store, string temporaryPrefix) =>
+        $"""
+        SELECT ordering FROM {store.Table(JournalSchema.Journal)}
+        WHERE {store.Sql.Position}(persistence_id, '{temporaryPrefix}') <> 1 ORDER BY ordering DESC LIMIT 1
+        """;
+
+    /// <summary>The transactions that are writing to the journal. None on SQLite, whose positions become visible in order.</summary>
+    public static async Task<List<string>> WritersAsync(StoreAddress store, StoreReader reader) => !store.IsPostgres ? [] : await reader.ReadAsync(
+        new StoreStatement(
+            """
+            SELECT virtualtransaction FROM pg_locks
+            WHERE relation = to_regclass(@journal) AND mode = 'RowExclusiveLock'
+                AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+            """,
+            ("journal", store.Table(JournalSchema.Journal))),
+        row => row.GetString(0)).ConfigureAwait(false);
+}

@@ -1,0 +1,31 @@
+using ActorCluster.ChatRooms;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Rooms.BlockCodec>]
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Blocks the other user of a direct conversation, or ends that. The conversation need not exist.</summary>
+internal sealed record BlockCommand(string User, bool IsOff = false) : RoomCommand(User)
+{
+    public override uint Mark => MarkOf(IsOff ? "unblock" : "block");
+
+    public override Rejection? Validate(RoomKind kind) =>
+        kind == RoomKind.Direct ? null : Rejection.Invalid("room", "To block a user, name the direct conversation with them.");
+}
+
+/// <summary>The other user can neither write to this one nor invite them, or can again.</summary>
+internal sealed record BlockedEvent(string User, bool IsOff) : RoomEvent(User)
+{
+    public override string Kind => "blocked";
+
+    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Blocked, IsOff = IsOff };
+}
+
+internal sealed class BlockCodec : IRoomCodec
+{
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<BlockCommand>(20, "Block", block => new() { Off = block.IsOff }, wire => new(wire.User, wire.Off), "actorcluster:blocks");
+        codecs.Event<BlockedEvent>("room.blocked.v1", blocked => new() { Off = blocked.IsOff }, wire => new(wire.User, wire.Off));
+    }
+}

@@ -1,0 +1,50 @@
+using System.Data.Common;
+using ActorCluster.ChatRooms;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Looks at unread messages, to leave out the user's own and deleted ones, and to count mentions. Thread-safe.</summary>
+/// <remarks>It reads the newest events of the most active rooms only. Beyond those, every message counts as unread and none as a mention.</remarks>
+internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, DisplayNames names, Func<long> oldest)
+{
+    private const int EventsPerRoom = 200;
+    private const int EventsMax = 5_000;
+
+    /// <summary>The same rooms with their counts.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<List<OwnRoom>> WithCountsAsync(string user, List<OwnRoom> rooms)
+    {
+        var events = 0L;
+        var read = rooms.Where(room => room.Unread > 0 && RoomKey.KindOf(room.Room) != RoomKind.Conference)
+            .TakeWhile(room => (events += room.Head - AfterOf(room)) <= EventsMax).ToList();
+        if (read.Count == 0) return rooms;
+
+        (string User, string Name)[] self = [(await names.OfAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, ""))];
+        var counts = (await KindsAsync(read, user, self).ConfigureAwait(false)).ToLookup(message => RoomJournal.RoomOf(message.Id));
+        return rooms.ConvertAll(room => !counts.Contains(room.Room) ? room : room with
+        {
+            Unread = Math.Max(0, room.Unread - counts[room.Room].Count(message => !message.Counts)),
+            Mentions = counts[room.Room].Count(message => message.Mentions),
+        });
+    }
+
+    private static long AfterOf(OwnRoom room) => Math.Max(room.Read, room.Head - EventsPerRoom);
+
+    private Task<List<(string Id, bool Counts, bool Mentions)>> KindsAsync(List<OwnRoom> rooms, string user, (string, string)[] self) => reader.ReadAsync(
+        new StoreStatement(
+            $"""
+            WITH wanted(id, after_seq, head) AS (VALUES {string.Join(", ", rooms.Select((room, i) => $"(@room{i}, {AfterOf(room)}, {room.Head})"))})
+            SELECT id, message FROM wanted CROSS JOIN {store.Table(JournalSchema.Journal)}
+            WHERE persistence_id = id AND sequence_number > after_seq AND sequence_number <= head
+                AND manifest = '{RoomWire.Message}' AND created >= @oldest
+            """,
+            [.. rooms.Select((room, i) => ($"room{i}", (object)RoomJournal.IdOf(room.Room))), ("oldest", oldest())]),
+        row =>
+        {
+            var said = (SaidEvent)RoomWire.ReadEvent(RoomWire.Message, row.GetFieldValue<byte[]>(1)).Event;
+            var counts = !said.IsDeleted && said.User != user;
+            return (row.GetString(0), counts, counts && Mentions.In(said.Text, self).Any());
+        });
+}

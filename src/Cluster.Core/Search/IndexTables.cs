@@ -1,0 +1,61 @@
+using ActorCluster.Storage;
+
+namespace ActorCluster.Search;
+
+/// <summary>The tables of the search index. They are plain tables, so backups, restores and moves between databases carry them along.</summary>
+internal sealed class IndexTables(StoreAddress store)
+{
+    /// <summary>The <c>rebuild_at</c> of a segment that is to be rebuilt now.</summary>
+    public const int AtOnce = 1;
+
+    /// <summary>One row: <c>version</c> fences writers, and <c>seen</c> is the position up to which edits and deletions are noted.</summary>
+    public string State { get; } = store.Table("ac_search_state");
+
+    /// <summary>A segment that is not <c>live</c> is being written, or was replaced.</summary>
+    public string Segments { get; } = store.Table("ac_search_segment");
+
+    public string Parts { get; } = store.Table("ac_search_part");
+
+    /// <summary>The positions of messages that were edited since their segment was built.</summary>
+    public string Edits { get; } = store.Table("ac_search_edit");
+
+    public IReadOnlyList<string> Statements =>
+    [
+        $"CREATE TABLE IF NOT EXISTS {State}(one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, seen BIGINT NOT NULL)",
+        $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
+        $"""
+        CREATE TABLE IF NOT EXISTS {Segments}(
+            id BIGINT PRIMARY KEY, live INTEGER NOT NULL, after_position BIGINT NOT NULL, last_position BIGINT NOT NULL, parts INTEGER NOT NULL,
+            messages BIGINT NOT NULL, oldest BIGINT NOT NULL, newest BIGINT NOT NULL, is_full INTEGER NOT NULL, rebuild_at BIGINT NOT NULL)
+        """,
+        $"CREATE TABLE IF NOT EXISTS {Parts}(id {store.Sql.BigIntType} PRIMARY KEY, data {store.Sql.BlobType} NOT NULL)",
+        $"CREATE TABLE IF NOT EXISTS {Edits}(position {store.Sql.BigIntType} PRIMARY KEY)",
+    ];
+
+    /// <summary>The live segments, the oldest first.</summary>
+    public Task<List<Segment>> LiveAsync(StoreReader reader) => reader.ReadAsync(
+        new StoreStatement(
+            $"""
+            SELECT id, after_position, last_position, parts, messages, oldest, newest, is_full, rebuild_at BETWEEN 1 AND {store.Sql.NowMs}
+            FROM {Segments} WHERE live = 1 ORDER BY after_position
+            """),
+        row => new Segment(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2))
+        {
+            Parts = row.GetInt32(3),
+            Messages = row.GetInt64(4),
+            Oldest = row.GetInt64(5),
+            Newest = row.GetInt64(6),
+            IsFull = row.GetInt32(7) == 1,
+            IsDue = row.GetBoolean(8),
+        });
+
+    /// <summary>Has the segments of a range rebuilt now, and fences off one that is being built from the rows as they were.</summary>
+    public StoreStatement[] Outdate(long first, long last) =>
+    [
+        new($"UPDATE {State} SET version = version + 1"),
+        new($"UPDATE {Segments} SET rebuild_at = {AtOnce} WHERE last_position >= @first AND after_position < @last", ("first", first), ("last", last)),
+    ];
+
+    /// <summary>Counts the segments that <see cref="Outdate"/> has marked and that are still stored.</summary>
+    public string CountOutdated => $"SELECT count(*) FROM {Segments} WHERE rebuild_at = {AtOnce}";
+}

@@ -1,0 +1,153 @@
+using System.Diagnostics;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Search;
+
+/// <summary>Keeps the index in step with the journal. One call at a time; two indexers on one database only waste work.</summary>
+/// <remarks>It reads the journal after the commit, so it also covers what older releases write, and no message waits for it.</remarks>
+internal sealed class SearchIndexer : IAsyncDisposable
+{
+    private const int ChangesPerCommit = 200;
+    private static readonly TimeSpan s_writersPause = TimeSpan.FromMilliseconds(20);
+
+    private readonly StoreAddress _store;
+    private readonly IndexSizes _sizes;
+    private readonly StoreReader _reader;
+    private readonly MessageRows _rows;
+    private readonly IndexTables _tables;
+    private readonly IndexWriter _writer;
+    private long _comparedAt = Stopwatch.GetTimestamp();
+    private long _compared = -1;
+    private (long After, long Last) _noted;
+
+    public SearchIndexer(StoreAddress store, IndexSizes sizes)
+    {
+        _store = store;
+        _sizes = sizes;
+        _reader = new StoreReader(store, connectionsMax: 1);
+        _rows = new MessageRows(store, _reader);
+        _tables = new IndexTables(store);
+        _writer = new IndexWriter(store);
+    }
+
+    /// <summary>How many positions of the journal were not indexed at the last step.</summary>
+    public long Backlog { get; private set; }
+
+    /// <summary>Builds one new segment and rebuilds one, as far as either is due. False if there was nothing to do.</summary>
+    /// <exception cref="IndexChangedException">Another writer came between; take the next step.</exception>
+    public async Task<bool> StepAsync(CancellationToken stop)
+    {
+        var seen = await _writer.LoadAsync().ConfigureAwait(false);
+        var segments = await _tables.LiveAsync(_reader).ConfigureAwait(false);
+        var settled = await SettledAsync(stop).ConfigureAwait(false);
+        Backlog = Math.Max(0, settled - (segments.LastOrDefault()?.Last ?? 0));
+        if (segments.Count > 0 && (seen, settled) != _noted) await NoteChangesAsync(seen, settled, segments[^1].Last, stop).ConfigureAwait(false);
+        _noted = (seen, settled);
+
+        var outdated = segments.Find(segment => segment.IsDue) ?? await ShrunkenAsync(segments).ConfigureAwait(false);
+        var next = _sizes.Next(segments, settled);
+        if (outdated is not null && next?.Replaced.Contains(outdated) != true)
+            await RebuildAsync(outdated, isNewest: outdated == segments[^1], settled, stop).ConfigureAwait(false);
+        if (next is var (after, replaced, isFull))
+        {
+            // Past what the retention has emptied.
+            var first = Math.Max(after + 1, await _rows.NextAsync(after).ConfigureAwait(false));
+            var segment = await WriteAsync(after, Math.Min(settled, first - 1 + _sizes.Full), isFull, stop).ConfigureAwait(false);
+            await _writer.ReplaceAsync(replaced, [segment], settled).ConfigureAwait(false);
+        }
+
+        await _writer.TidyAsync(stop).ConfigureAwait(false);
+        return outdated is not null || next is not null;
+    }
+
+    /// <summary>Deletes the whole index, which would otherwise keep traces of texts that are deleted later.</summary>
+    /// <inheritdoc cref="StepAsync" path="/exception" />
+    public async Task DropAsync(CancellationToken stop)
+    {
+        await _writer.LoadAsync().ConfigureAwait(false);
+        if (await _tables.LiveAsync(_reader).ConfigureAwait(false) is { Count: > 0 } live) await _writer.ReplaceAsync(live, [], seen: 0).ConfigureAwait(false);
+        await _writer.TidyAsync(stop).ConfigureAwait(false);
+    }
+
+    public ValueTask DisposeAsync() => _writer.DisposeAsync();
+
+    /// <summary>The newest position, once no row can appear below it.</summary>
+    private async Task<long> SettledAsync(CancellationToken stop)
+    {
+        var head = await _rows.HeadAsync().ConfigureAwait(false);
+        for (var writers = await WritersAsync().ConfigureAwait(false); writers.Count > 0;)
+        {
+            await Task.Delay(s_writersPause, stop).ConfigureAwait(false);
+            writers = [.. writers.Intersect(await WritersAsync().ConfigureAwait(false))];
+        }
+
+        return head;
+
+        Task<List<string>> WritersAsync() => JournalPositions.WritersAsync(_store, _reader);
+    }
+
+    private async Task NoteChangesAsync(long seen, long settled, long indexed, CancellationToken stop)
+    {
+        while (seen < settled)
+        {
+            var last = Math.Min(settled, seen + _sizes.Full);
+            List<(long Position, bool IsEdit)> changes = [];
+            foreach (var (id, change) in await _rows.ChangesAsync(seen, last).ConfigureAwait(false))
+            {
+                stop.ThrowIfCancellationRequested();
+                if (change is not null && await _rows.PositionAsync(id, change.Of).ConfigureAwait(false) is var position && position <= indexed)
+                    changes.Add((position, change is Rooms.EditedEvent));
+            }
+
+            var commits = changes.Chunk(ChangesPerCommit).ToList();
+            foreach (var some in commits) await _writer.NoteAsync(some, some == commits[^1] ? last : seen, _sizes.RebuildAfter).ConfigureAwait(false);
+            seen = last;
+        }
+    }
+
+    /// <summary>The segment whose turn it is, if the retention has removed messages from its range.</summary>
+    private async Task<Segment?> ShrunkenAsync(List<Segment> segments)
+    {
+        if (segments.Count == 0 || Stopwatch.GetElapsedTime(_comparedAt) < _sizes.CompareEvery) return null;
+        var segment = segments.Find(later => later.After > _compared) ?? segments[0];
+        _compared = segment.After;
+        _comparedAt = Stopwatch.GetTimestamp();
+        return await _rows.CountAsync(segment).ConfigureAwait(false) == segment.Messages ? null : segment;
+    }
+
+    private async Task RebuildAsync(Segment old, bool isNewest, long seen, CancellationToken stop)
+    {
+        List<Segment> written = [];
+        // The newest one stays even if it is empty, because it says how far the index reaches. Edits may have made one too large.
+        var isKept = isNewest || await _rows.CountAsync(old).ConfigureAwait(false) > 0;
+        for (var after = old.After; isKept && after < old.Last; after = written[^1].Last)
+            written.Add(await WriteAsync(after, old.Last, old.IsFull, stop).ConfigureAwait(false));
+        await _writer.ReplaceAsync([old], written, seen).ConfigureAwait(false);
+    }
+
+    /// <summary>Indexes a range, or as much of it as fits into a segment.</summary>
+    private async Task<Segment> WriteAsync(long after, long last, bool isFull, CancellationToken stop)
+    {
+        var builder = new SegmentBuilder(after);
+        var reached = after;
+        while (reached < last && builder.Bytes < _sizes.BytesMax)
+        {
+            stop.ThrowIfCancellationRequested();
+            var before = builder.Messages;
+            var page = $"ordering > @after AND ordering <= @last ORDER BY ordering LIMIT {_sizes.Small}";
+            var isWhole = await _rows.VisitAsync(page, [("after", reached), ("last", last)], row =>
+            {
+                builder.Add(row.Position, row.Id, row.Stored);
+                reached = row.Position;
+                return builder.Bytes < _sizes.BytesMax;
+            }).ConfigureAwait(false);
+            if (isWhole && builder.Messages - before < _sizes.Small) reached = last;
+        }
+
+        var (segment, parts) = builder.Finish(_writer.NextId, reached);
+        segment = segment with { IsFull = isFull || reached < last };
+        await _writer.WriteAsync(segment, parts).ConfigureAwait(false);
+        return segment;
+    }
+}

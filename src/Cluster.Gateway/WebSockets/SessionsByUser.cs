@@ -1,0 +1,26 @@
+namespace ActorCluster.Gateway;
+
+/// <summary>Finds the sessions of one user without looking at all. Thread-safe.</summary>
+internal sealed class SessionsByUser
+{
+    private readonly Dictionary<string, GatewaySession[]> _sessions = new(StringComparer.Ordinal);
+
+    public GatewaySession[] Of(string user)
+    {
+        lock (_sessions) return _sessions.GetValueOrDefault(user, []);
+    }
+
+    public void Add(GatewaySession session)
+    {
+        lock (_sessions) _sessions[session.User] = [.. Of(session.User), session];
+    }
+
+    public void Remove(GatewaySession session)
+    {
+        lock (_sessions)
+        {
+            if (Array.FindAll(Of(session.User), other => other != session) is { Length: > 0 } rest) _sessions[session.User] = rest;
+            else _sessions.Remove(session.User);
+        }
+    }
+}

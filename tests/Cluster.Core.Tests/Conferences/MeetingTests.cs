@@ -1,0 +1,91 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Tests.Conferences;
+
+/// <summary>Each command is decided by a conference that was restored from its snapshot. The user root is an administrator.</summary>
+public sealed class MeetingTests
+{
+    [Theory]
+    [InlineData("small ann; join bob; join eve", "join kim", "RoomFull")]
+    [InlineData("small ann; join bob; join eve", "join ann", "joined ann")]
+    [InlineData("lobby ann; lock ann", "join root", "joined root, host root")]
+    [InlineData("lobby ann; join bob", "admit root bob", "admit bob")]
+    [InlineData("join ann; join root", "remove ann root", "NotHost")]
+    [InlineData("join ann; join root", "unhost ann root", "NotHost")]
+    [InlineData("join ann; join root", "remove root ann", "remove ann")]
+    [InlineData("lobby ann", "join bob", "Waiting HostAway")]
+    [InlineData("lobby ann; join ann; join bob", "join bob", "Waiting")]
+    [InlineData("lobby ann; join ann; join bob; leave ann", "join bob", "Waiting HostAway")]
+    [InlineData("join ann; join bob; mute ann bob; leave bob", "join bob", "joined bob, mute bob")]
+    [InlineData("join ann; join bob; mute ann bob; remove ann bob; admit ann bob", "join bob", "joined bob, mute bob")]
+    [InlineData("join ann; join bob; mute ann bob; leave bob; join bob; unmute bob; leave bob", "join bob", "joined bob")]
+    [InlineData("laptop ann", "laptop ann", "")]
+    [InlineData("laptop ann", "join ann", "")]
+    [InlineData("laptop ann; mute ann", "phone ann", "left ann, joined ann, mute ann")]
+    [InlineData("join ann; join bob; end ann", "lobby bob", "RoomExists")]
+    [InlineData("join ann; join bob", "lobby ann", "RoomExists")]
+    [InlineData("join ann; join bob; end ann; lobby ann", "join bob", "Waiting HostAway")]
+    [InlineData("join ann; join bob; host ann bob; lock ann; end ann; small bob; join eve", "end ann", "end")]
+    [InlineData("lobby ann; invite ann bob", "join bob", "joined bob")]
+    [InlineData("join ann; join bob", "invite bob eve", "NotHost")]
+    [InlineData("small ann; postpone ann", "join bob", "Waiting")]
+    [InlineData("small ann; join bob; postpone ann", "postpone bob", "NotHost")]
+    public void Somebody_can_always_lead_it(string before, string command, string outcome)
+    {
+        var (_, turn) = After($"{before}; {command}");
+
+        var events = turn.Several ?? (turn.Stored is { } one ? [one] : []);
+        var refusal = $"{turn.Reply!.Refusal} {turn.Reply.Remark}".Replace(" None", "");
+        Assert.Equal(outcome, turn.Reply.Refusal == RoomRefusal.None ? string.Join(", ", events.Select(Describe)) : refusal);
+    }
+
+    [Theory]
+    [InlineData("join ann; join bob; end ann", 1)]
+    [InlineData("join ann; join bob; leave bob; end ann", 1)]
+    [InlineData("lobby ann; join bob; admit ann bob; join bob; end ann", 3)]
+    [InlineData("lobby ann; join bob; end ann", 0)]
+    [InlineData("join ann; join bob; remove ann bob; end ann", 0)]
+    [InlineData("join ann; end ann", 0)]
+    [InlineData("join ann; join bob; end ann; small ann", 0)]
+    [InlineData("join ann; join bob; end ann; small ann; join bob", 4)]
+    [InlineData("join ann; join bob; end ann; small ann; join bob; end ann", 4)]
+    public void A_user_reads_their_own_meeting_also_after_its_end(string commands, long from)
+    {
+        var standing = After($"{commands}; leave nobody").Memory.Standing("bob");
+
+        Assert.Equal(from, standing.JoinedSeq > 0 || standing.ReadsAfterEnd ? standing.ReadsFrom : 0);
+    }
+
+    private static (RoomMemory Memory, RoomTurn Last) After(string commands)
+    {
+        var (memory, turn, id) = (new RoomMemory(new Conference()), default(RoomTurn), 0);
+        foreach (var each in commands.Split("; "))
+        {
+            var (head, saved) = (memory.Head, RoomWire.Stored(memory.Save(0)));
+            memory = new RoomMemory(new Conference());
+            memory.Restore(RoomWire.ReadSnapshot(saved.Manifest, saved.Bytes), head);
+            var command = Parse(each);
+            turn = memory.Take(command with { IsAdmin = command.User == "root" }, new CommandId(new ClientId(7), ++id), IRoomHost.Unordered, 0);
+        }
+
+        return (memory, turn);
+    }
+
+    private static string Describe(StoredEvent stored) => stored.Event is ConferenceEvent.Did did
+        ? $"{did.Act} {did.Whom}".Trim().ToLowerInvariant()
+        : $"{stored.Event.Kind} {stored.Event.User}";
+
+    private static RoomCommand Parse(string command) => command.Split(' ') switch
+    {
+        ["small", var user] => new ConferenceCommand.Schedule(user, new() { PeopleMax = 2 }) { MayReopen = true },
+        ["lobby", var user] => new ConferenceCommand.Schedule(user, new() { HasLobby = true }) { MayReopen = true },
+        ["postpone", var user] => new ConferenceCommand.Reschedule(user, DateTimeOffset.UnixEpoch.AddDays(1)),
+        ["join", var user] => new JoinCommand(user),
+        ["laptop", var user] => new JoinCommand(user) { Device = 11 },
+        ["phone", var user] => new JoinCommand(user) { Device = 22 },
+        ["leave", var user] => new LeaveCommand(user),
+        var words => new ConferenceCommand.Do(words[1], Enum.Parse<ConferenceAct>(words[0], ignoreCase: true), words.ElementAtOrDefault(2) ?? ""),
+    };
+}
