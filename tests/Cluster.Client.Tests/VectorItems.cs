@@ -16,7 +16,7 @@ internal static class VectorItems
         HistoryPage page => With(new() { ["items"] = Plain(page.Items), ["head"] = page.Head, ["stale"] = page.IsStale }, ("begins", Said(page.Begins))),
         PresenceReport { Online: var online } => new() { ["online"] = new JsonArray([.. online.Order(StringComparer.Ordinal).Select(u => (JsonNode)u)]) },
         IReadOnlyList<RoomMember> members => new() { ["members"] = new JsonArray([.. members.Select(m => new JsonObject { ["user"] = m.User, ["role"] = m.Role })]) },
-        IReadOnlyList<OwnRoom> rooms => new() { ["rooms"] = new JsonArray([.. rooms.Select(Plain)]) },
+        OwnRoomsPage page => new() { ["rooms"] = new JsonArray([.. page.Rooms.Select(Plain)]) },
         string url => new() { ["url"] = url },
         _ => new() { ["seq"] = answer.Seq },
     };

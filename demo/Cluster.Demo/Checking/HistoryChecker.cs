@@ -154,6 +154,7 @@ internal sealed class HistoryChecker
         {
             var (kind, hash) = journal[seq];
             if (kind == RowKind.Unknown) continue; // A gap, which is counted as a loss.
+            if (hash == RowHash.Of(RowKind.Succession, "", "") && journal[seq - 1].Kind == RowKind.Left) continue; // The leave has asked for it.
             var user = users.Of(hash);
             var asked = claims.Explains(room, seq, kind == RowKind.Created && user is not null ? RowHash.Of(RowKind.Joined, user, "") : hash);
             if (kind == RowKind.Message)

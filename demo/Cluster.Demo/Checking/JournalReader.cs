@@ -66,6 +66,7 @@ internal static class JournalReader
             "room.created.v1" => RowKind.Created,
             "room.joined.v1" => RowKind.Joined,
             "room.left.v1" => RowKind.Left,
+            "room.managed.v1" => RowKind.Succession,
             "room.message.v1" => RowKind.Message,
             _ => throw new InvalidDataException($"Row {seq} of room {name} has the manifest '{manifest}', which this checker does not know."),
         };

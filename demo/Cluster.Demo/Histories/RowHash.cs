@@ -10,6 +10,9 @@ internal enum RowKind : byte
     Joined,
     Left,
     Message,
+
+    /// <summary>The room names a new owner after the last one has left.</summary>
+    Succession,
 }
 
 /// <summary>One number for what a member sees of a row, so that millions of deliveries fit in memory.</summary>

@@ -72,6 +72,7 @@ internal sealed class ClusterChatClient : IChatClient
         RoomItemKind.Joined => RowKind.Joined,
         RoomItemKind.Left => RowKind.Left,
         RoomItemKind.Message => RowKind.Message,
+        RoomItemKind.Did => RowKind.Succession,
         _ => RowKind.Unknown,
     };
 }

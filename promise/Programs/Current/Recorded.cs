@@ -18,6 +18,19 @@ internal static class Recorded
         return JsonNode.Parse(stream)!.AsObject();
     }
 
+    /// <summary>Puts the right values in the place of wrong results, which a file lists by their reasons and paths.</summary>
+    public static JsonObject Corrected(JsonObject answers, string file)
+    {
+        foreach (var (path, value) in File.Exists(file) ? Read(file).SelectMany(reason => reason.Value!.AsObject()) : [])
+        {
+            var steps = path.Split('/')[1..];
+            var parent = steps[..^1].Aggregate<string, JsonNode>(answers, (node, step) => node is JsonArray ? node[int.Parse(step, System.Globalization.CultureInfo.InvariantCulture)]! : node[step]!);
+            parent[steps[^1]] = value?.DeepClone();
+        }
+
+        return answers;
+    }
+
     /// <summary>Today's answer has all that the recorded one had. Objects may have more members.</summary>
     public static void ExpectIn(JsonNode? today, JsonNode? recorded, string path = "")
     {

@@ -82,7 +82,8 @@ internal sealed class ReleasedDatabases(Build build, string release, string fold
     private async Task OpenAsync(string kind, string store)
     {
         await using var node = await build.StartAsync("node1", Path.Combine(folder, Path.GetRandomFileName()), store);
-        Recorded.ExpectIn(await EveryFeature.ReadAsync(node.Address), Recorded.Read(At($"{kind}.answers.json.gz")));
+        var recorded = Recorded.Corrected(Recorded.Read(At($"{kind}.answers.json.gz")), At("corrected.json"));
+        Recorded.ExpectIn(await EveryFeature.ReadAsync(node.Address), recorded);
         using (var ann = await RawUser.ConnectAsync(node.Address, "ann"))
             Expect.Equal(1_102, (long)(await ann.DoAsync("'cmd':'say','room':'会議 busy','text':'the next one'"))["seq"]!);
         await build.ToolAsync("check", "--store", store);

@@ -9,16 +9,19 @@ namespace ActorCluster.Rooms;
 /// <remarks>It reads the newest events of the most active rooms only. Beyond those, every message counts as unread and none as a mention.</remarks>
 internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, DisplayNames names, Func<long> oldest)
 {
-    private const int EventsPerRoom = 200;
+    private const int EventsPerRoomMin = 200;
     private const int EventsMax = 5_000;
 
     /// <summary>The same rooms with their counts.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<List<OwnRoom>> WithCountsAsync(string user, List<OwnRoom> rooms)
     {
+        var unread = rooms.FindAll(room => room.Unread > 0);
+        var spans = unread.Select(room => room.Head - room.Read).ToLookup(span => span > EventsPerRoomMin);
+        var perRoom = Math.Max(EventsPerRoomMin, (EventsMax - spans[false].Sum()) / Math.Max(1, spans[true].Count())); // Long ones share the rest.
         var events = 0L;
-        var read = rooms.Where(room => room.Unread > 0 && RoomKey.KindOf(room.Room) != RoomKind.Conference)
-            .TakeWhile(room => (events += room.Head - AfterOf(room)) <= EventsMax).ToList();
+        var read = unread.Select(room => room with { Read = Math.Max(room.Read, room.Head - perRoom) })
+            .TakeWhile(room => (events += room.Head - room.Read) <= EventsMax).ToList();
         if (read.Count == 0) return rooms;
 
         (string User, string Name)[] self = [(await names.OfAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, ""))];
@@ -26,16 +29,15 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Displ
         return rooms.ConvertAll(room => !counts.Contains(room.Room) ? room : room with
         {
             Unread = Math.Max(0, room.Unread - counts[room.Room].Count(message => !message.Counts)),
-            Mentions = counts[room.Room].Count(message => message.Mentions),
+            // The list does not say from where on a user may read a conference.
+            Mentions = ConferenceKey.Is(room.Room) ? 0 : counts[room.Room].Count(message => message.Mentions),
         });
     }
-
-    private static long AfterOf(OwnRoom room) => Math.Max(room.Read, room.Head - EventsPerRoom);
 
     private Task<List<(string Id, bool Counts, bool Mentions)>> KindsAsync(List<OwnRoom> rooms, string user, (string, string)[] self) => reader.ReadAsync(
         new StoreStatement(
             $"""
-            WITH wanted(id, after_seq, head) AS (VALUES {string.Join(", ", rooms.Select((room, i) => $"(@room{i}, {AfterOf(room)}, {room.Head})"))})
+            WITH wanted(id, after_seq, head) AS (VALUES {string.Join(", ", rooms.Select((room, i) => $"(@room{i}, {room.Read}, {room.Head})"))})
             SELECT id, message FROM wanted CROSS JOIN {store.Table(JournalSchema.Journal)}
             WHERE persistence_id = id AND sequence_number > after_seq AND sequence_number <= head
                 AND manifest = '{RoomWire.Message}' AND created >= @oldest

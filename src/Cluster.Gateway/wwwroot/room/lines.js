@@ -52,8 +52,9 @@ export function messageLine(item, continues, context) {
  */
 export function eventLine({ kind, user, act, whom, text, off, joined, left }, { conversation: { profiles } }) {
   const line = element('li', { part: 'event', class: 'event' });
+  const who = user ? profiles.nameOf(user) : 'System';
   if (kind === 'digest') line.append(`${joined} joined, ${left} left`);
-  else line.append(isolated(user ? profiles.nameOf(user) : 'System'), ` ${EVENTS.get(act ?? (off ? 'unpinned' : kind)) ?? 'changed the room'}`);
+  else line.append(isolated(who), ` ${EVENTS.get(act ?? (off ? 'unpinned' : kind)) ?? 'changed the room'}`);
   if (whom) line.append(' ', isolated(profiles.nameOf(whom)));
   if (act && text) line.append(' “', isolated(text), '”');
   return line;
