@@ -19,7 +19,7 @@ internal static class UserVerb
         verb.SetAction(async (given, _) =>
         {
             var path = given.GetRequiredValue(file);
-            await new NodeCall(given).DownloadAsync($"export?user={Uri.EscapeDataString(given.GetRequiredValue(user))}", path).ConfigureAwait(false);
+            await new NodeCall(given).DownloadAsync($"export?of={Uri.EscapeDataString(given.GetRequiredValue(user))}", path).ConfigureAwait(false);
             Output.Of(given).Show(new JsonObject { ["file"] = path }, people => people.Line(path));
         });
         return verb;
@@ -32,19 +32,18 @@ internal static class UserVerb
         verb.SetAction((given, _) =>
         {
             if (!given.GetValue(yes)) throw new RefusalException("an erasure cannot be undone. Add --yes to go ahead.");
-            KeyValuePair<string, string?>[] asked = [new("user", given.GetValue(user))];
             var call = new NodeCall(given);
-            return call.ActAsync("erase", asked, () => WaitAsync(call, asked));
+            return call.ActAsync("erase", [new("user", given.GetValue(user))], () => WaitAsync(call, given.GetValue(user)));
         });
         return verb;
     }
 
-    private static async Task<JsonObject> WaitAsync(NodeCall call, KeyValuePair<string, string?>[] asked)
+    private static async Task<JsonObject> WaitAsync(NodeCall call, string? user)
     {
         while (true)
         {
             await Task.Delay(s_lookEvery).ConfigureAwait(false);
-            var erasure = (await call.ViewAsync("erasures", asked).ConfigureAwait(false))["erasures"]?.AsArray().FirstOrDefault()
+            var erasure = (await call.ViewAsync("erasures", [new("of", user)]).ConfigureAwait(false))["erasures"]?.AsArray().FirstOrDefault()
                 ?? throw new RefusalException("the database has lost the request. Run this again.");
             if ($"{erasure["state"]}" != "Done") continue;
             var deleted = $"{erasure["messages"]}" is var count and not "0" ? $"{count} messages were deleted." : "It had no messages; capitals count in an id.";

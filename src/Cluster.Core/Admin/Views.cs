@@ -29,11 +29,12 @@ internal sealed class Views(NodeState node, AdminSources sources, StoreSession d
             $"There is no view '{view}'; there are overview, nodes, rooms, conferences, jobs, events, settings, audit, erasures and bundle."),
     };
 
+    /// <summary>The user is named by <c>of</c>, because a server may know its caller by <c>user</c> in the query.</summary>
     private async Task<JsonObject> ErasuresAsync(ErasureTable table) => new()
     {
         ["erasures"] = Shown.Table(
-            asked["user"].Length == 0 ? await table.NewestAsync(db, _most).ConfigureAwait(false)
-                : await table.FindAsync(db, asked["user"]).ConfigureAwait(false) is { } one ? [one]
+            asked["of"].Length == 0 ? await table.NewestAsync(db, _most).ConfigureAwait(false)
+                : await table.FindAsync(db, asked["of"]).ConfigureAwait(false) is { } one ? [one]
                 : [],
             erasure => new()
             {

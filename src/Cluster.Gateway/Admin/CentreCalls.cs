@@ -35,7 +35,7 @@ internal static class CentreCalls
     /// <summary>A user's data as a ZIP file. If it fails half-way, the connection is broken off.</summary>
     public static Task ExportAsync(HttpContext context, string who) => TryAsync(context, async _ =>
     {
-        var user = ChatNames.User(new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value)).Needed("user"));
+        var user = ChatNames.User(new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value)).Needed("of"));
         CentreFiles.Begin(context, "application/zip");
         context.Response.ContentType = "application/zip";
         var attachment = new ContentDispositionHeaderValue("attachment");

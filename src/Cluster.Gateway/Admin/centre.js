@@ -125,7 +125,7 @@ $('user-data').onsubmit = event => {
   event.preventDefault();
   const user = $('user-data').user.value.trim();
   if (event.submitter === $('erase')) ask(erasureOf(user));
-  else Object.assign(element('a'), { href: urlOf('export', { user }), download: '' }).click();
+  else Object.assign(element('a'), { href: urlOf('export', { of: user }), download: '' }).click();
 };
 $('back').onclick = () => turnTo(trail.slice(0, -1));
 $('further').onclick = () => turnTo([...trail, page.next]);
