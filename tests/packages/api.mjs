@@ -105,4 +105,16 @@ const own = await pages(cursor => ann.GET('/rooms', { params: { query: { cursor,
 assert.deepEqual(own.flatMap(page => page.rooms).map(room => room.conference ?? room.type), ['standup', 'team']);
 assert.deepEqual(await ok(ann.GET('/users', { params: { query: { users: ['bob'] } } })), { profiles: [] });
 assert.equal((await ann.GET('/all-rooms')).response.status, 403);
+assert.equal((await ann.GET('/directory', { params: { query: { text: 'sales' } } })).error?.code, 'NotAllowed');
+
+await ok(ann.PUT('/{kind}/{name}/start', { params: standup, body: { starts: Date.now() + 60_000 } }));
+await ok(ann.POST('/{kind}/{name}/actions', { params: standup, body: { act: 'invite', whom: 'kim' } }));
+assert.deepEqual((await ok(ann.GET('/{kind}/{name}/invitations', { params: standup }))).members.map(invited => invited.user), ['kim']);
+
+const withAnn = { path: /** @type {const} */ ({ kind: 'direct', name: 'ann' }) };
+await ok(bob.PUT('/{kind}/{name}/block', { params: withAnn }));
+assert.deepEqual(await ok(bob.GET('/blocked')), { blocked: ['ann'] });
+assert.equal((await ann.POST('/{kind}/{name}/actions', { params, body: { act: 'invite', whom: 'bob' } })).error?.code, 'Blocked');
+await ok(bob.DELETE('/{kind}/{name}/block', { params: withAnn }));
+assert.deepEqual(await ok(bob.GET('/blocked')), { blocked: [] });
 assert.deepEqual([...unused], []);
