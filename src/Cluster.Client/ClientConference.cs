@@ -94,6 +94,14 @@ public sealed class ClientConference
     public async Task<long> RescheduleAsync(DateTimeOffset? starts, CancellationToken cancel = default) =>
         (await _client.RunAsync(CommandKind.Reschedule, _room, new() { Plan = new ConferencePlan { Starts = starts } }, cancel).ConfigureAwait(false)).Seq;
 
+    /// <summary>Makes a link for people without an account, as a host. They connect with <see cref="GuestPass"/>.</summary>
+    /// <param name="expires">Within the next 90 days; by default after one day.</param>
+    /// <param name="cancel">Stops the wait.</param>
+    /// <returns>The link's token. The action <c>revokeLinks</c> makes all links invalid.</returns>
+    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotHost"/>.</exception>
+    public async Task<string> CreateGuestLinkAsync(DateTimeOffset? expires = null, CancellationToken cancel = default) =>
+        (string)(await _client.RunAsync(CommandKind.GuestLink, _room, new() { Until = expires }, cancel).ConfigureAwait(false)).Found!;
+
     /// <summary>Deletes a message of its chat: the user's own, or as a host any.</summary>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NoSuchMessage"/>.</exception>
     public Task<long> DeleteAsync(long seq, CancellationToken cancel = default) => _client.DeleteAsync(_room, seq, cancel);

@@ -179,6 +179,7 @@ internal static class ClientFrames
         CommandKind.Block => "block"u8,
         CommandKind.Blocked => "blocked"u8,
         CommandKind.Directory => "directory"u8,
+        CommandKind.GuestLink => "guestLink"u8,
         CommandKind.Reschedule => "reschedule"u8,
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, null),
     };

@@ -175,4 +175,7 @@ public static class ErrorCodes
 
     /// <summary>The client's own: the client was disposed before the answer came.</summary>
     public const string Disposed = "Disposed";
+
+    /// <summary>A host has revoked the guest link by which the client has come.</summary>
+    public const string LinkRevoked = "LinkRevoked";
 }

@@ -37,6 +37,7 @@ internal enum CommandKind
     Renew,
     Directory,
     Blocked,
+    GuestLink,
 
     /// <summary>The session's own history question, which fills a gap. It ends with the connection: the next hello asks the same.</summary>
     Fill,

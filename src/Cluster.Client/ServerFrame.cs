@@ -83,6 +83,7 @@ internal sealed class ServerFrame
         CommandKind.Watch => _unknown ?? [],
         CommandKind.Users => _profiles ?? [],
         CommandKind.Info => new RoomDetails { Title = _title, Topic = _topic, Type = _type, Data = _data, Members = Members, Head = Head },
+        CommandKind.GuestLink => Token,
         CommandKind.Renew => ExpiresIn,
         CommandKind.State => (_state ?? new ConferenceState()) with { Seq = Head },
         _ => null,

@@ -40,7 +40,15 @@ static WebApplication Build(string[] args)
     var data = builder.Configuration["Cluster:Data"]?.Trim() ?? "data";
     if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Secret")) builder.Configuration["Cluster:Secret"] = SampleSecret.In(data);
     builder.Services.AddClusterGateway();
-    builder.Services.Configure<ClusterGatewayOptions>(gateway => gateway.ListsPublicRooms = true);
+    builder.Services.Configure<ClusterGatewayOptions>(gateway =>
+    {
+        gateway.ListsPublicRooms = true;
+        gateway.AllowsGuests = SignInOptions.From(builder.Configuration).Guests;
+        gateway.CentreLinks["Chat"] = "./";
+        gateway.CentreLinks["Conferences"] = "conference.html";
+        gateway.CentreLinks["Account"] = "account.html";
+        gateway.CentreLinks["Users"] = "users.html";
+    });
     builder.Services.AddSignIn(builder.Configuration);
     builder.Services.AddOperators();
     if (builder.Configuration[SampleTelemetry.Endpoint] is { Length: > 0 }) builder.Services.AddOtlp(builder.Configuration["Cluster:Node:Name"] ?? Environment.MachineName);

@@ -42,33 +42,33 @@ internal static class CentrePages
         await ActAsync(page.Row("nodes", "node2"), "Set mode", "Controller");
         await page.Row("controllers").Locator("[data-label=Node]:text('node2')").WaitForAsync();
 
-        await page.ClickAsync("nav >> text=Jobs");
+        await page.ClickAsync("#parts >> text=Jobs");
         await ActAsync(page.Row("kinds", "announce"), "Submit", "team-1: hello");
         await page.Row("jobs", "✓ Done", "message 3").WaitForAsync();
         await page.LooksGoodAsync("jobs");
 
-        await page.ClickAsync("nav >> text=Settings");
+        await page.ClickAsync("#parts >> text=Settings");
         await ActAsync(page.Row("settings", "AtOnce"), "Change", Markup);
         await page.Locator("#refusal", new() { HasText = $"is '{Markup}'; give a whole number" }).WaitForAsync();
         await page.FillAsync("#field input", "4");
         await page.Keyboard.PressAsync("Enter");
         await page.Row("settings", "AtOnce", "4", "operator").WaitForAsync();
 
-        await page.ClickAsync("nav >> text=Rooms");
+        await page.ClickAsync("#parts >> text=Rooms");
         await ActAsync(page.Row("rooms", Markup, "fewest shards"), "Move");
         await page.Row("rooms", Markup, "an operator has moved it").WaitForAsync();
         await page.LooksGoodAsync("rooms");
-        await page.ClickAsync("nav >> text=Audit");
+        await page.ClickAsync("#parts >> text=Audit");
         await page.Row("audit", "user operator", "move shard").WaitForAsync();
         Assert.Equal(0, await page.Row("audit", "drain").CountAsync());
 
-        await page.ClickAsync("nav >> text=Nodes");
+        await page.ClickAsync("#parts >> text=Nodes");
         await nodes[1].KillAsync();
         await page.Row("nodes", "node2", "✗ out").WaitForAsync();
         await page.Row("controllers", "node2 is down: its process has ended").WaitForAsync();
         await page.LooksGoodAsync("nodes");
         if (photos is not null) await page.Locator("body").ScreenshotAsync(new() { Path = Path.Combine(photos, "centre.png") });
-        await page.ClickAsync("nav >> text=Events");
+        await page.ClickAsync("#parts >> text=Events");
         await page.Row("decisions", "node2 is lost", "keep-majority").WaitForAsync();
 
         await nodes[0].KillAsync();

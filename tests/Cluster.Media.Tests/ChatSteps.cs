@@ -45,7 +45,7 @@ internal static class ChatSteps
 
     public static ILocator Room(this IPage page, string name) => page.Locator("#rooms button", new() { HasText = name });
 
-    public static ILocator Line(this IPage page, string text) => page.Locator("#messages li:not(.pending)", new() { Has = page.Locator(".text", new() { HasText = text }) });
+    public static ILocator Line(this IPage page, string text) => page.Locator("#messages > li:not(.pending)", new() { Has = page.Locator(".text", new() { HasText = text }) });
 
     public static LocatorAssertionsToBeVisibleOptions Within(int seconds) => new() { Timeout = seconds * 1_000 };
 }

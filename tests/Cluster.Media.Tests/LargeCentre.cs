@@ -40,7 +40,7 @@ internal sealed class LargeCentre : IOperator
             """);
         await page.GotoAsync($"{app.Urls.Single()}/cluster");
         var (painted, heap) = (await page.EvaluateAsync<double>("painted"), 0.0);
-        await page.ClickAsync("nav >> text=Rooms");
+        await page.ClickAsync("#parts >> text=Rooms");
         for (var shown = PageRows; shown < Rooms; shown += PageRows)
         {
             await page.EvaluateAsync("async () => { while (further.disabled) await new Promise(done => setTimeout(done, 2)); further.click(); }");

@@ -16,6 +16,15 @@ internal static class OwnNetwork
     /// <summary>This process is in it.</summary>
     public static bool IsHere => NetworkInterface.GetAllNetworkInterfaces().Any(n => n.Name == "media0");
 
+    /// <summary>Adds a rule to the firewall of this network, which ends with it.</summary>
+    public static async Task FilterAsync(string rule)
+    {
+        if (!IsHere) throw new InvalidOperationException("This is the machine's own network.");
+        using var iptables = Process.Start("iptables", rule.Split(' '));
+        await iptables.WaitForExitAsync();
+        Assert.Equal(0, iptables.ExitCode);
+    }
+
     /// <returns>Its exit code.</returns>
     public static async Task<int> PrintAsync(params string[] arguments)
     {
@@ -33,7 +42,7 @@ internal static class OwnNetwork
         var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         try
         {
-            await process.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(120));
+            await process.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(240));
         }
         catch (TimeoutException)
         {

@@ -10,21 +10,19 @@ internal static class Pages
     private const string Conference = "standup";
     private static readonly Stopwatch s_watch = Stopwatch.StartNew();
 
-    /// <param name="photos">Folder for pictures of the page; null: none are taken.</param>
     /// <returns>0 where all went as it should.</returns>
-    public static async Task<int> RunAsync(string? photos)
+    public static async Task<int> RunAsync()
     {
         await using var nodes = new SampleNodes(3, withMedia: true);
-        return await nodes.BrowseAsync(Meeting.Arguments, browser => MeetAsync(nodes, browser, photos));
+        return await nodes.BrowseAsync(Meeting.Arguments, browser => MeetAsync(nodes, browser));
     }
 
-    private static async Task MeetAsync(SampleNodes nodes, IBrowser browser, string? photos)
+    private static async Task MeetAsync(SampleNodes nodes, IBrowser browser)
     {
         Seen("three nodes are ready");
         var people = await Task.WhenAll(EnterAsync(browser, 0, "ann"), EnterAsync(browser, 1, "bob"));
         await Task.WhenAll(people.Select(SeesAsync));
         Seen("both see each other");
-        if (photos is not null) await PhotographAsync(people[0], photos);
 
         foreach (var page in people) await page.EvaluateAsync("seen.longest = 0");
         KillJanus(nodes[await NodeOfAsync(people[0])].Id);
@@ -51,6 +49,7 @@ internal static class Pages
             navigator.mediaDevices.getUserMedia = wanted => wanted.video ? Promise.reject(new DOMException('Requested device not found', 'NotFoundError')) : ask(wanted);
             """);
         await page.GotoAsync($"{SampleNodes.UrlOf(await NodeOfAsync(listener))}/conference.html?user=cid&name={Conference}");
+        await page.ClickAsync("#join");
         await listener.WaitForSelectorAsync("audio[data-user=cid]", new() { State = WaitForSelectorState.Attached, Timeout = 20_000 });
     }
 
@@ -86,8 +85,8 @@ internal static class Pages
         await page.AddInitScriptAsync("""
             window.seen = { last: 0, longest: 0, pictures: 0 };
             setInterval(() => {
-              for (const video of document.querySelectorAll('#people video')) {
-                if (video.muted || video.watched) continue;
+              for (const video of document.querySelectorAll('#people li:not(.own) video')) {
+                if (video.watched) continue;
                 video.watched = true;
                 const next = () => {
                   const now = performance.now();
@@ -101,20 +100,8 @@ internal static class Pages
             }, 10);
             """);
         await page.GotoAsync($"{SampleNodes.UrlOf(node)}/conference.html?user={user}&name={Conference}");
+        await page.ClickAsync("#join");
         return page;
-    }
-
-    private static async Task PhotographAsync(IPage page, string folder)
-    {
-        await page.FillAsync("#text", "Shall we begin?");
-        await page.PressAsync("#text", "Enter");
-        foreach (var (name, width, height, scheme) in new[] { ("conference", 1_000, 560, ColorScheme.Light), ("conference-phone", 390, 700, ColorScheme.Dark) })
-        {
-            await page.EmulateMediaAsync(new() { ColorScheme = scheme });
-            await page.SetViewportSizeAsync(width, height);
-            await Task.Delay(500); // The picture's size follows.
-            await page.ScreenshotAsync(new() { Path = Path.Combine(folder, $"{name}.png") });
-        }
     }
 
     private static async Task SeesAsync(IPage page)

@@ -3,38 +3,36 @@ namespace ActorCluster.Media.Tests;
 public sealed class PagesTests(ITestOutputHelper log)
 {
     [Fact]
-    public async Task A_conference_on_the_page_goes_on_when_the_node_that_carries_it_is_killed()
-    {
-        var (code, output) = await OwnNetwork.RunAsync("pages");
-        log.WriteLine(output);
-        Assert.True(code == 0, output);
-        Assert.Contains("pictures again", output, StringComparison.Ordinal);
-    }
+    public Task A_conference_on_the_page_goes_on_when_the_node_that_carries_it_is_killed() => PassesAsync("pages", "pictures again");
 
     [Fact]
-    public async Task People_chat_on_the_page_and_go_on_when_a_node_is_killed()
-    {
-        var (code, output) = await OwnNetwork.RunAsync("chat");
-        log.WriteLine(output);
-        Assert.True(code == 0, output);
-        Assert.Contains("goes on at another node", output, StringComparison.Ordinal);
-    }
+    public Task People_check_their_devices_share_a_screen_admit_a_guest_and_meet_again() => PassesAsync("call", "the next meeting");
 
     [Fact]
-    public async Task An_operator_sees_and_changes_the_cluster_in_the_control_centre()
-    {
-        var (code, output) = await OwnNetwork.RunAsync("centre");
-        log.WriteLine(output);
-        Assert.True(code == 0, output);
-        Assert.Contains("100 nodes", output, StringComparison.Ordinal);
-    }
+    public Task People_chat_on_the_page_and_go_on_when_a_node_is_killed() => PassesAsync("chat", "goes on at another node");
 
     [Fact]
-    public async Task People_sign_in_and_chat_over_HTTPS_and_read_why_they_are_refused()
+    public Task People_find_rooms_and_colleagues_and_manage_their_accounts_in_their_language() => PassesAsync("everyday", "Japanese");
+
+    [Fact]
+    public Task An_operator_sees_and_changes_the_cluster_in_the_control_centre() => PassesAsync("centre", "100 nodes");
+
+    [Fact]
+    public Task People_sign_in_and_chat_over_HTTPS_and_read_why_they_are_refused() => PassesAsync("sign-in", "is told why");
+
+    [Fact]
+    [Trait("Duration", "long")]
+    public Task Chromium_and_Firefox_meet_directly_and_through_coturn() => PassesAsync("browsers", "through coturn, after");
+
+    [Fact]
+    [Trait("Duration", "long")]
+    public Task Small_tiles_and_weak_connections_get_small_pictures() => PassesAsync("simulcast", "loses packets");
+
+    private async Task PassesAsync(string scenario, string printed)
     {
-        var (code, output) = await OwnNetwork.RunAsync("sign-in");
+        var (code, output) = await OwnNetwork.RunAsync(scenario);
         log.WriteLine(output);
         Assert.True(code == 0, output);
-        Assert.Contains("is told why", output, StringComparison.Ordinal);
+        Assert.Contains(printed, output, StringComparison.Ordinal);
     }
 }

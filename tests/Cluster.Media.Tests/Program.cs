@@ -1,13 +1,19 @@
 using ActorCluster.Media.Tests;
 using Xunit.Runner.InProc.SystemConsole;
 
-// The tests, and beside them what they start, which can be started by hand too: "pages docs/images" prints its figures, and photographs the conference for the guide; "chat" and "centre" do so with their pages.
+// The tests, and beside them what they start, which can be started by hand too. "pages", "browsers" and "simulcast" print figures.
+// "call docs/images" photographs the conference for the docs; "chat" and "centre" do so with their pages.
 return args switch
 {
-    ["meeting" or "pages" or "chat" or "sign-in" or "centre", ..] when !OwnNetwork.IsHere => await OwnNetwork.PrintAsync(args),
+    ["meeting" or "pages" or "call" or "browsers" or "simulcast" or "chat" or "everyday" or "sign-in" or "centre", ..] when !OwnNetwork.IsHere =>
+        await OwnNetwork.PrintAsync(args),
     ["meeting"] => await Meeting.RunAsync(),
-    ["pages", .. var folder] => await Pages.RunAsync(folder.FirstOrDefault()),
+    ["pages"] => await Pages.RunAsync(),
+    ["call", .. var folder] => await CallPages.RunAsync(folder.FirstOrDefault()),
+    ["browsers"] => await TwoBrowsers.RunAsync(),
+    ["simulcast"] => await Simulcast.RunAsync(),
     ["chat", .. var folder] => await ChatPages.RunAsync(folder.FirstOrDefault()),
+    ["everyday"] => await EverydayPages.RunAsync(),
     ["centre", .. var folder] => await CentrePages.RunAsync(folder.FirstOrDefault()),
     ["sign-in"] => await SignInPages.RunAsync(),
     ["node", var data] => await LonelyNode.RunAsync(data),

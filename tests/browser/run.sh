@@ -33,6 +33,8 @@ cases() { # script, arguments
 {
   check "ESLint" node_modules/.bin/eslint --max-warnings 0 .
   check "the types of the source" node_modules/.bin/tsc -p .
+  check "the copies of other projects" node build/vendor.mjs --check
+  cases texts.mjs
   cases package.mjs "$work"
 } >"$work/static.log" &
 [ $# = 1 ] || cases element.mjs >"$work/element.log"

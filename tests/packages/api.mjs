@@ -107,6 +107,7 @@ assert.deepEqual(await ok(ann.GET('/users', { params: { query: { users: ['bob'] 
 assert.equal((await ann.GET('/all-rooms')).response.status, 403);
 assert.equal((await ann.GET('/directory', { params: { query: { text: 'sales' } } })).error?.code, 'NotAllowed');
 
+assert.match((await ann.POST('/{kind}/{name}/guest-links', { params: standup, body: {} })).error?.detail ?? '', /AllowsGuests/);
 await ok(ann.PUT('/{kind}/{name}/start', { params: standup, body: { starts: Date.now() + 60_000 } }));
 await ok(ann.POST('/{kind}/{name}/actions', { params: standup, body: { act: 'invite', whom: 'kim' } }));
 assert.deepEqual((await ok(ann.GET('/{kind}/{name}/invitations', { params: standup }))).members.map(invited => invited.user), ['kim']);

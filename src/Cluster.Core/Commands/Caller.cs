@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using ActorCluster.Conferences;
 
 namespace ActorCluster.Commands;
 
@@ -12,6 +13,9 @@ internal sealed record Caller(string User, ClaimsPrincipal? Principal = null)
 
     /// <summary>The application asks what the user may read.</summary>
     public bool ReadsAsUser { get; init; }
+
+    /// <summary>The link by which the caller has come; null for a user of the application.</summary>
+    public GuestLink? Guest { get; init; }
 
     public bool IsAdmin { get; } = Principal?.IsInRole("admin") == true;
 }

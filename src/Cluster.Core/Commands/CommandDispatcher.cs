@@ -18,6 +18,9 @@ internal sealed class CommandDispatcher(IChatHost host)
     /// <summary>Clients may read the directory of public rooms.</summary>
     public bool ListsRooms { get; init; }
 
+    /// <summary>Null if no guests are admitted.</summary>
+    public GuestLinks? GuestLinks { get; init; }
+
     public RateLimits? Limits { get; init; }
 
     /// <summary>Null if the application has none.</summary>
@@ -47,7 +50,7 @@ internal sealed class CommandDispatcher(IChatHost host)
     {
         var cost = caller.IsTrusted || Limits is null ? RateCost.None : request.Cost;
         if (cost != RateCost.None && Limits!.Count(caller.User, request.Room, cost) is { } busy) return new(busy);
-        var running = Run(request, new RequestContext(caller, host, Media, Users) { Policy = Policy, ListsRooms = ListsRooms });
+        var running = Run(request, new RequestContext(caller, host, Media, Users) { Policy = Policy, ListsRooms = ListsRooms, GuestLinks = GuestLinks });
         return new(cost == RateCost.IfStored && Limits!.LimitsUsers ? ChargeAsync(caller.User, running) : running);
     }
 

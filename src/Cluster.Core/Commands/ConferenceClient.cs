@@ -6,9 +6,9 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Commands;
 
 /// <summary><see cref="IConferences"/> over this node's host.</summary>
-internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters = null) : IConferences, IDisposable
+internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters = null, GuestLinks? guestLinks = null) : IConferences, IDisposable
 {
-    private readonly TrustedCalls _calls = new(host, filters);
+    private readonly TrustedCalls _calls = new(host, filters, guestLinks);
     private readonly RoomCalls _reads = new(host);
 
     public Task<RoomReply> ScheduleAsync(string conference, string host, ConferencePlan? plan = null, CancellationToken cancel = default) =>
@@ -48,6 +48,9 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
 
     public Task<RoomReply> DeleteAsync(string conference, string user, long seq, CancellationToken cancel = default) =>
         CallAsync(conference, new DeleteCommand(ChatNames.User(user), seq), null, cancel);
+
+    public async Task<string> CreateGuestLinkAsync(string conference, string host, DateTimeOffset? expires = null, CancellationToken cancel = default) =>
+        (await _calls.SendAsync(ChatNames.User(host), new GuestLinkRequest(KeyOf(conference), expires), cancel).ConfigureAwait(false)).Token;
 
     public void Dispose() => _reads.Dispose();
 

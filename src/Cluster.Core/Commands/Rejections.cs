@@ -48,6 +48,7 @@ internal static class Rejections
         RoomRefusal.TooManyReactions => $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, by {ChatRoom.ReactingMax} people each.",
         RoomRefusal.NoSuchFile => "There is no such file, or it is not for you; a file is attached once, by the user who uploaded it, in the same room.",
         RoomRefusal.Blocked => "This user does not accept messages or invitations from you.",
+        RoomRefusal.LinkRevoked => "This guest link was revoked. Ask a host for a new one.",
         _ => refusal.ToString(),
     };
 }

@@ -36,6 +36,9 @@ internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IM
 
     /// <inheritdoc cref="CommandDispatcher.ListsRooms" />
     public bool ListsRooms { get; init; }
+
+    /// <inheritdoc cref="CommandDispatcher.GuestLinks" />
+    public GuestLinks? GuestLinks { get; init; }
 }
 
 /// <summary>A value, or why there is none.</summary>

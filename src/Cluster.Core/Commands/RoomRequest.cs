@@ -40,8 +40,8 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
 
     public override async Task<Result<RoomReply>> HandleAsync(RequestContext context)
     {
-        var needed = Command is DeleteCommand && ConferenceKey.Is(Room!)
-            ? ConferenceWire.Capability
+        var needed = Command is JoinCommand && context.Caller.Guest is not null ? ConferenceWire.Guests
+            : Command is DeleteCommand && ConferenceKey.Is(Room!) ? ConferenceWire.Capability
             : Command.Capability ?? RoomCodecs.All.Of(Command).Capability;
         if (needed is not null && UnlessAllHave(needed, context.Host) is { } unknown) return unknown;
         if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax) return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
@@ -71,6 +71,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     private RoomCommand AsSent(RequestContext context)
     {
         var command = context.Caller.IsAdmin ? Command with { IsAdmin = true } : Command;
+        if (command is JoinCommand asked && context.Caller.Guest is { } link) command = asked with { GuestLink = link.Generation };
         if (command is SayCommand || !ConferenceKey.Is(Room!) || context.Host.MemberWithout(ConferenceWire.Capability) is not null) return command;
         return command switch
         {
@@ -81,7 +82,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
         };
     }
 
-    private static Rejection? UnlessAllHave(string capability, IRoomHost host) =>
+    public static Rejection? UnlessAllHave(string capability, IRoomHost host) =>
         host.State == HostState.NotServing
             ? new Rejection(nameof(HostFailure.Unavailable), "This node is not ready; ask again.") { RetryAfterMs = 500 }
         : host.MemberWithout(capability) is { } older

@@ -1,12 +1,13 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
 /// <summary>The in-process transport: dispatches the application's own calls, and turns rejections into exceptions. Thread-safe.</summary>
-internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = null)
+internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = null, GuestLinks? guestLinks = null)
 {
-    private readonly CommandDispatcher _dispatcher = new(host) { Filters = filters };
+    private readonly CommandDispatcher _dispatcher = new(host) { Filters = filters, GuestLinks = guestLinks };
     private readonly CommandIds _ids = new();
 
     /// <summary>The key of the chat room that the application names.</summary>

@@ -29,6 +29,7 @@ internal sealed class Conference : IRoomRules
     private bool _isPinned;
     private int _waiting;
     private long _meetingFrom;
+    private long _linkGeneration;
     private MediaPlace _media = MediaPlace.None;
 
     public int Members { get; private set; }
@@ -77,6 +78,8 @@ internal sealed class Conference : IRoomRules
         LeaveCommand or ConferenceCommand.Lose => new(Of(command.User).Standing is PersonStanding.Here or PersonStanding.Waiting ? new LeftEvent(command.User) : null),
         ConferenceCommand.Place place => new(_madeBy is null || place.Media == _media ? null : new ConferenceEvent.Placed(place.Media)),
         DeleteCommand delete => Delete(delete),
+        JoinCommand { GuestLink: { } link } guest when _madeBy is null || (link != _linkGeneration && JoinedSeq(guest.User) == 0) =>
+            Refuse(RoomRefusal.LinkRevoked),
         _ when _hasEnded => Refuse(RoomRefusal.Ended),
         ConferenceCommand.Reschedule moved when !Leads(moved) => Refuse(JoinedSeq(moved.User) > 0 ? RoomRefusal.NotHost : RoomRefusal.NotInRoom),
         ConferenceCommand.Reschedule moved => new(moved.Starts == _plan.Starts ? null : new ConferenceEvent.Scheduled(moved.User, _plan with { Starts = moved.Starts })),
@@ -157,13 +160,14 @@ internal sealed class Conference : IRoomRules
         (_madeBy, _plan, _isStarted, _isLocked, _hasEnded, _media) = (state.MadeBy, state.Plan, state.IsStarted, state.IsLocked, state.HasEnded, state.Media);
         _isPinned = state.IsPinned;
         _meetingFrom = state.MeetingFrom;
+        _linkGeneration = state.LinkGeneration;
         foreach (var person in state.People) Set(person);
     }
 
     private static RoomDecision Refuse(RoomRefusal why) => new(null, why);
 
     private ConferenceState State() => new(_madeBy!, _plan, _isStarted, _isLocked, _hasEnded, [.. _people.Values.OrderBy(p => p.Since)], _media)
-    { IsPinned = _isPinned, MeetingFrom = _meetingFrom };
+    { IsPinned = _isPinned, MeetingFrom = _meetingFrom, LinkGeneration = _linkGeneration };
 
     private Person Of(string user) => _people.GetValueOrDefault(user) ?? new Person(user);
 
@@ -186,6 +190,7 @@ internal sealed class Conference : IRoomRules
         if (_madeBy is null) return new(new CreatedEvent(join.User) { IsAttended = join.IsAttended, Device = join.Device, IsAdmin = join.IsAdmin });
         var person = Of(join.User);
         var isStranger = person.Standing is PersonStanding.None or PersonStanding.Waiting && !Leads(join);
+        var hasLobby = _plan.HasLobby || join.GuestLink is not null;
         var isOpen = _isStarted || _plan.Starts is not { } starts || nowUnixMs >= starts.ToUnixTimeMilliseconds();
         return person.Standing switch
         {
@@ -194,7 +199,7 @@ internal sealed class Conference : IRoomRules
             PersonStanding.Here => new(null, KnownSeq: person.Since),
             PersonStanding.Removed when !join.IsAdmin => Refuse(RoomRefusal.Removed),
             _ when isStranger && _isLocked => Refuse(RoomRefusal.Locked),
-            _ when isStranger && (_plan.HasLobby || !isOpen) => Wait(person),
+            _ when isStranger && (hasLobby || !isOpen) => Wait(person, hasLobby),
             _ when Members >= (Leads(join) ? PeopleMax + HostsBeyondMax : _plan.PeopleMax) => Refuse(RoomRefusal.RoomFull),
             _ => Admit(join, person),
         };
@@ -209,11 +214,11 @@ internal sealed class Conference : IRoomRules
     }
 
     /// <summary>No participant takes over from an absent host: the lobby is there to keep that choice with the hosts.</summary>
-    private RoomDecision Wait(Person person) => person.Standing != PersonStanding.Waiting && _waiting >= WaitingMax
+    private RoomDecision Wait(Person person, bool hasLobby) => person.Standing != PersonStanding.Waiting && _waiting >= WaitingMax
         ? Refuse(RoomRefusal.RoomFull)
         : new(person.Standing == PersonStanding.Waiting ? null : new ConferenceEvent.Waits(person.Name), RoomRefusal.Waiting)
         {
-            IsHostAway = _plan.HasLobby && !_people.Values.Any(other => other is { IsHost: true, Standing: PersonStanding.Here }),
+            IsHostAway = hasLobby && !_people.Values.Any(other => other is { IsHost: true, Standing: PersonStanding.Here }),
         };
 
     private RoomDecision Delete(DeleteCommand delete) =>
@@ -239,7 +244,7 @@ internal sealed class Conference : IRoomRules
         var (refusal, isNews) = act.Act switch
         {
             ConferenceAct.Start => (RoomRefusal.None, !_isStarted),
-            ConferenceAct.End => (RoomRefusal.None, true),
+            ConferenceAct.End or ConferenceAct.RevokeLinks => (RoomRefusal.None, true),
             ConferenceAct.Lock => (RoomRefusal.None, !_isLocked),
             ConferenceAct.Unlock => (RoomRefusal.None, _isLocked),
             ConferenceAct.Pin => (RoomRefusal.None, !_isPinned),
@@ -260,7 +265,9 @@ internal sealed class Conference : IRoomRules
             _ => throw new System.Diagnostics.UnreachableException($"No rule for {act}."),
         };
         if (refusal != RoomRefusal.None || !isNews) return new(null, refusal);
-        return new(new ConferenceEvent.Did(act.User, act.Act, act.Act is ConferenceAct.Start or ConferenceAct.End or ConferenceAct.Lock or ConferenceAct.Unlock or ConferenceAct.Pin or ConferenceAct.Unpin ? "" : whom.Name, act.Sends));
+        var concernsAll = act.Act is ConferenceAct.Start or ConferenceAct.End or ConferenceAct.Lock or ConferenceAct.Unlock
+            or ConferenceAct.Pin or ConferenceAct.Unpin or ConferenceAct.RevokeLinks;
+        return new(new ConferenceEvent.Did(act.User, act.Act, concernsAll ? "" : whom.Name, act.Sends));
     }
 
     private void Apply(ConferenceEvent.Did did, long seq)
@@ -284,6 +291,9 @@ internal sealed class Conference : IRoomRules
                 break;
             case ConferenceAct.Pin or ConferenceAct.Unpin:
                 _isPinned = did.Act == ConferenceAct.Pin;
+                break;
+            case ConferenceAct.RevokeLinks:
+                _linkGeneration = seq;
                 break;
             case ConferenceAct.Admit:
             case ConferenceAct.Invite when whom.Standing != PersonStanding.Welcome:

@@ -50,4 +50,7 @@ public enum ConferenceAct
 
     /// <summary>A host invites a user, who finds it among their rooms and need not wait in the lobby or for the start.</summary>
     Invite,
+
+    /// <summary>A host makes all guest links that exist invalid. Guests who are in the conference stay.</summary>
+    RevokeLinks,
 }

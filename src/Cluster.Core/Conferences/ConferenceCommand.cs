@@ -41,7 +41,12 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
 
         public override int TextLength => Whom.Length;
 
-        public override string? Capability => Act == ConferenceAct.Invite ? ConferenceWire.Capability : null;
+        public override string? Capability => Act switch
+        {
+            ConferenceAct.Invite => ConferenceWire.Capability,
+            ConferenceAct.RevokeLinks => ConferenceWire.Guests,
+            _ => null,
+        };
 
         public override Rejection? Validate(RoomKind kind) =>
             !Enum.IsDefined(Act) ? Rejection.OutOfRange("act", "There is no such act.")

@@ -19,6 +19,9 @@ internal sealed record ConferenceState(
 
     /// <summary>The event that opened it again; 0 in its first meeting.</summary>
     public long MeetingFrom { get; init; }
+
+    /// <summary>The event that last revoked the guest links, or 0. Only links that were made with this number are valid.</summary>
+    public long LinkGeneration { get; init; }
 }
 
 internal static class ConferenceStandings

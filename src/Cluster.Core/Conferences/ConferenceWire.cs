@@ -11,6 +11,9 @@ internal sealed class ConferenceWire : IRoomCodec
     /// <summary>A node knows later meetings, moved starts, invitations, deleted messages and changes of device.</summary>
     public const string Capability = "actorcluster:meetings";
 
+    /// <summary>A node sends guests through the lobby, and knows revoked links.</summary>
+    public const string Guests = "actorcluster:guests";
+
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<ConferenceCommand.Schedule>(
@@ -76,6 +79,7 @@ internal sealed class ConferenceWire : IRoomCodec
     {
         var wire = new Wire.State { MadeBy = state.MadeBy, Plan = ToWire(state.Plan), IsStarted = state.IsStarted, IsLocked = state.IsLocked, HasEnded = state.HasEnded, Media = ToWire(state.Media), IsPinned = state.IsPinned };
         wire.MeetingFrom = state.MeetingFrom;
+        wire.LinkGeneration = state.LinkGeneration;
         foreach (var person in state.People)
         {
             wire.People.Add(new Wire.State.Types.Person
@@ -106,7 +110,7 @@ internal sealed class ConferenceWire : IRoomCodec
         wire.HasEnded,
         [.. wire.People.Select(From)],
         From(wire.Media))
-    { IsPinned = wire.IsPinned, MeetingFrom = wire.MeetingFrom };
+    { IsPinned = wire.IsPinned, MeetingFrom = wire.MeetingFrom, LinkGeneration = wire.LinkGeneration };
 
     private static Person From(Wire.State.Types.Person wire) =>
         new(wire.Name, (PersonStanding)wire.Standing, wire.Since, wire.IsHost, wire.IsMuted, wire.HasHandUp, (MediaKinds)wire.Sends, wire.IsAttended)

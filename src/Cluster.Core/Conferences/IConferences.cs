@@ -77,6 +77,16 @@ public interface IConferences
     Task<RoomReply> RescheduleAsync(string conference, string host, DateTimeOffset? starts, CancellationToken cancel = default) =>
         throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 
+    /// <summary>Makes a link by which people without an account can come to the lobby, if the gateway allows guests.</summary>
+    /// <param name="conference">The conference.</param>
+    /// <param name="host">One of its hosts.</param>
+    /// <param name="expires">Within the next 90 days; by default after one day.</param>
+    /// <param name="cancel">Stops the wait.</param>
+    /// <returns>The link's token. Anybody who has it can use it, until it expires or <see cref="ConferenceAct.RevokeLinks"/>.</returns>
+    /// <exception cref="ChatRoomException">The user is no host, the expiry is out of range, or no reply arrived.</exception>
+    Task<string> CreateGuestLinkAsync(string conference, string host, DateTimeOffset? expires = null, CancellationToken cancel = default) =>
+        throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+
     /// <summary>Deletes a message of its chat, also after the end. Users can delete their own messages, and hosts any.</summary>
     /// <returns>The sequence number of the change; rejected if there is no such message or the user may not.</returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />

@@ -24,7 +24,9 @@ internal sealed class KeptRoom
     private readonly RoomCalls _calls;
     private readonly CancellationTokenSource _lost = new();
     private readonly Conference _conference = new();
-    private readonly ConcurrentDictionary<string, bool> _receiving = new(StringComparer.Ordinal);
+
+    /// <summary>Those who receive, each with the number of their small pictures.</summary>
+    private readonly ConcurrentDictionary<string, int> _receiving = new(StringComparer.Ordinal);
     private readonly TaskCompletionSource _opened = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _moved = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -50,8 +52,12 @@ internal sealed class KeptRoom
     /// <summary>It has ended with its server.</summary>
     public bool IsLost => _lost.IsCancellationRequested;
 
-    /// <summary>Who is there, as the conference says.</summary>
-    public MediaUse Use { get; private set; }
+    /// <summary>Who is there and sends, as the conference says, and how many pictures the server forwards small.</summary>
+    public MediaUse Use
+    {
+        get => field with { SmallPictures = _receiving.Values.Sum() };
+        private set;
+    }
 
     /// <inheritdoc cref="Conference.IsPinned" />
     public bool IsPinned { get; private set; }
@@ -82,7 +88,7 @@ internal sealed class KeptRoom
             case MediaRequest.Subscribe subscribe:
                 var offer = await _server.SubscribeAsync(_name, person, subscribe.Streams).ConfigureAwait(false);
                 if (offer.Sections.IsEmpty) _receiving.TryRemove(person, out _);
-                else _receiving[person] = true;
+                else _receiving[person] = await _server.ChooseSmallAsync(_name, person, subscribe.Small).ConfigureAwait(false);
                 return new MediaReply(offer.Sdp) { IsNew = offer.IsNew, Sections = offer.Sections };
             case MediaRequest.Answer given:
                 await _server.AnswerAsync(_name, person, given.Sdp).ConfigureAwait(false);

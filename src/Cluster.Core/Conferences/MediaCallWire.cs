@@ -28,6 +28,7 @@ internal static class MediaCallWire
             case MediaRequest.Subscribe subscribe:
                 wire.Kind = Wire.MediaCall.Types.Kind.Subscribe;
                 wire.Streams.Add(subscribe.Streams.Select(ToWire));
+                wire.Small.Add(subscribe.Small);
                 break;
             case MediaRequest.Answer answer:
                 (wire.Kind, wire.Sdp) = (Wire.MediaCall.Types.Kind.Answer, answer.Sdp);
@@ -46,7 +47,7 @@ internal static class MediaCallWire
     private static MediaCall From(Wire.MediaCall wire) => new(wire.Conference, wire.Person, wire.Joined, wire.Kind switch
     {
         Wire.MediaCall.Types.Kind.Publish => new MediaRequest.Publish(wire.Sdp, [.. wire.Kinds.Select(kind => (MediaKind)kind)]),
-        Wire.MediaCall.Types.Kind.Subscribe => new MediaRequest.Subscribe([.. wire.Streams.Select(From)]),
+        Wire.MediaCall.Types.Kind.Subscribe => new MediaRequest.Subscribe([.. wire.Streams.Select(From)]) { Small = [.. wire.Small] },
         Wire.MediaCall.Types.Kind.Answer => new MediaRequest.Answer(wire.Sdp),
         Wire.MediaCall.Types.Kind.Candidates => new MediaRequest.Candidates((MediaWay)wire.Way, [.. wire.Candidates]),
         Wire.MediaCall.Types.Kind.Stop => new MediaRequest.Stop(),

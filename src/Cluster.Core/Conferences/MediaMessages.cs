@@ -13,7 +13,11 @@ internal abstract record MediaRequest
     public sealed record Publish(string Offer, IReadOnlyList<MediaKind> Kinds) : MediaRequest;
 
     /// <summary>To receive these streams, and no others.</summary>
-    public sealed record Subscribe(IReadOnlyList<MediaStream> Streams) : MediaRequest;
+    public sealed record Subscribe(IReadOnlyList<MediaStream> Streams) : MediaRequest
+    {
+        /// <summary>The users of whose cameras the small picture is enough.</summary>
+        public IReadOnlyList<string> Small { get; init; } = [];
+    }
 
     /// <summary>To the server's offer.</summary>
     public sealed record Answer(string Sdp) : MediaRequest;

@@ -50,6 +50,18 @@ public interface IMediaServer
     /// <exception cref="MediaException">The participant keeps receiving the previous streams, or nothing. Subscribe again.</exception>
     Task<MediaOffer> SubscribeAsync(string room, string person, IReadOnlyCollection<MediaStream> streams, CancellationToken cancel = default);
 
+    /// <summary>
+    /// Chooses the cameras of which a participant gets the small picture, where their senders send one (simulcast). All others
+    /// are large. It is called after each <see cref="SubscribeAsync"/>. By default it does nothing.
+    /// </summary>
+    /// <param name="room">An open room.</param>
+    /// <param name="person">The receiver's name.</param>
+    /// <param name="senders">The senders' names.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <returns>How many streams the participant receives small now.</returns>
+    /// <exception cref="MediaException">The sizes are as before.</exception>
+    Task<int> ChooseSmallAsync(string room, string person, IReadOnlyCollection<string> senders, CancellationToken cancel = default) => Task.FromResult(0);
+
     /// <summary>The SDP answer to the last offer of <see cref="SubscribeAsync"/>.</summary>
     /// <exception cref="MediaException">Choose again to get a new offer.</exception>
     Task AnswerAsync(string room, string person, string answer, CancellationToken cancel = default);

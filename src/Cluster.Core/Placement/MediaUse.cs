@@ -16,8 +16,20 @@ internal readonly record struct MediaUse(int People, int Audio, int Cameras, int
 
     private const double UnitsPerPerson = 2 * 10; // One connection to send by, one to receive.
 
+    /// <summary>Camera pictures that are forwarded in their small size, once for each receiver.</summary>
+    public int SmallPictures { get; init; }
+
     /// <summary>One unit is about 0.085 % of a core.</summary>
-    public double Units => People < 1 ? 0 : (UnitsPerPerson * People) + ((double)Audio * (People - 1)) + (2 * Pictures(Cameras, PicturesMax - Math.Min(Screens, PicturesMax))) + (3 * Pictures(Screens, PicturesMax));
+    public double Units
+    {
+        get
+        {
+            if (People < 1) return 0;
+            var cameras = Pictures(Cameras, PicturesMax - Math.Min(Screens, PicturesMax));
+            var pictures = (2 * cameras) - Math.Min(SmallPictures, cameras) + (3 * Pictures(Screens, PicturesMax));
+            return (UnitsPerPerson * People) + ((double)Audio * (People - 1)) + pictures;
+        }
+    }
 
     /// <summary>All talk with a camera on: what is reserved for people who have not come yet.</summary>
     public static MediaUse Expected(int people) => new(people, people, people, 0);

@@ -70,4 +70,7 @@ public enum RoomRefusal
 
     /// <summary>The other user of the conversation has blocked this one.</summary>
     Blocked,
+
+    /// <summary>A host has revoked the guest link by which the user has come.</summary>
+    LinkRevoked,
 }

@@ -36,14 +36,22 @@ internal static class TextFold
         return false;
     }
 
+    /// <summary>The usual form of what Japanese input methods type in full or half width. The case stays.</summary>
+    public static char UsualWidth(char c) => c switch
+    {
+        '\u3000' => ' ',
+        >= '\uff01' and <= '\uff5e' => (char)(c - 0xfee0),
+        >= '\uff61' and <= '\uff9f' => Kana[c - 0xff61],
+        _ => c,
+    };
+
     private static string Of(Rune rune) =>
         string.Concat(ENSNormalize.NF.NFD(Rune.ToUpperInvariant(rune).ToString()).EnumerateRunes().Select(part => Plain(Rune.ToLowerInvariant(part))));
 
     private static string Plain(Rune rune) => rune.Value switch
     {
         (>= 0x300 and <= 0x36f) or (>= 0xfe00 and <= 0xfe0f) => "", // Accents and variation selectors.
-        >= 0xff01 and <= 0xff5e => char.ToLowerInvariant((char)(rune.Value - 0xfee0)).ToString(),
-        >= 0xff61 and <= 0xff9f => Kana[rune.Value - 0xff61].ToString(),
+        >= 0xff01 and <= 0xff9f => char.ToLowerInvariant(UsualWidth((char)rune.Value)).ToString(),
         '゛' => "\u3099",
         '゜' => "\u309a",
         'ß' => "ss",

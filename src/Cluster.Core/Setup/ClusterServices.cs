@@ -55,6 +55,8 @@ public static class ClusterServices
         .AddSingleton<IRoomFiles>(provider => provider.GetRequiredService<RoomsFeature>().Journal.Files)
         .AddSingleton(provider => ActivatorUtilities.CreateInstance<MessageFilters>(provider, provider.Options().Limits.FilterTimeout))
         .AddSingleton(provider => ActivatorUtilities.CreateInstance<UserLookup>(provider, provider.Options().Limits.DirectoryTimeout))
+        .AddSingleton(provider => new GuestLinks(
+            () => provider.GetRequiredService<IGatewayNode>().Secrets, provider.GetService<TimeProvider>() ?? TimeProvider.System))
         .AddSingleton<IChatRooms, ChatRoomClient>()
         .AddSingleton<IConferences, ConferenceClient>()
         .AddSingleton<IPresence, PresenceClient>()

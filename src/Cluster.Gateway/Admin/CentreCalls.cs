@@ -6,6 +6,7 @@ using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Microsoft.Net.Http.Headers;
 
 namespace ActorCluster.Gateway.Centre;
@@ -15,6 +16,13 @@ internal static class CentreCalls
 {
     /// <summary>A job's input at its longest, with each character escaped.</summary>
     private const int BodyBytesMax = 400_000;
+
+    public static Task LinksAsync(HttpContext context)
+    {
+        var links = context.RequestServices.GetRequiredService<IOptions<ClusterGatewayOptions>>().Value.CentreLinks;
+        var listed = new JsonArray([.. links.Select(link => new JsonObject { ["title"] = link.Key, ["url"] = link.Value })]);
+        return SendAsync(context, StatusCodes.Status200OK, new() { ["links"] = listed });
+    }
 
     public static Task ViewAsync(HttpContext context, IOperator cluster) => TryAsync(context, async name =>
     {

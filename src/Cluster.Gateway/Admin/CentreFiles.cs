@@ -5,7 +5,10 @@ namespace ActorCluster.Gateway.Centre;
 /// <summary>The page, out of this assembly. Browsers are told to load nothing else for it, to make no HTML of any text, and to show it in no frame.</summary>
 internal static class CentreFiles
 {
-    public static readonly string[] Parts = ["centre.css", "centre.js", "centre-table.js", "centre-actions.js"];
+    public static readonly string[] Parts =
+    [
+        "centre.css", "centre.js", "centre-table.js", "centre-actions.js", "look.css", "language.js", "centre-de.json", "centre-fr.json", "centre-ja.json",
+    ];
 
     public static Task SendPageAsync(HttpContext context)
     {
@@ -16,7 +19,12 @@ internal static class CentreFiles
 
     public static async Task SendAsync(HttpContext context, string name)
     {
-        Begin(context, name.EndsWith(".js", StringComparison.Ordinal) ? "text/javascript" : $"text/{Path.GetExtension(name)[1..]}");
+        Begin(context, Path.GetExtension(name) switch
+        {
+            ".js" => "text/javascript",
+            ".json" => "application/json",
+            var extension => $"text/{extension[1..]}",
+        });
         await using var file = typeof(CentreFiles).Assembly.GetManifestResourceStream(name)!;
         await file.CopyToAsync(context.Response.Body).ConfigureAwait(false);
     }

@@ -1,10 +1,12 @@
 // Rows of the server as a table. Only cells that change are touched, so focus and selection stay. Every value is text.
 
+import { locale, t } from './language.js';
+
 const MARKS = { up: '✓', Done: '✓', warning: '!', fault: '✗', out: '✗', 'not heard': '✗', Failed: '✗' };
 const TIMES = ['at', 'since', 'drains'];
 const SHARES = ['progress', 'mediaLoad'];
 const LONG_FROM = 24;
-const clock = new Intl.DateTimeFormat(undefined, { dateStyle: 'short', timeStyle: 'medium' });
+const clock = new Intl.DateTimeFormat(locale, { dateStyle: 'short', timeStyle: 'medium' });
 
 export const element = (tag, textContent = '') => Object.assign(document.createElement(tag), { textContent });
 
@@ -17,7 +19,7 @@ export function fill(table, rows, deedsOf, begin) {
   const columns = Object.keys(rows[0] ?? {}).filter(column => rows.some(row => (row[column] ?? '') !== ''));
   if (table.dataset.columns !== columns.join()) {
     table.dataset.columns = columns.join();
-    table.replaceChildren(rows.length === 0 ? element('caption', 'None.') : '');
+    table.replaceChildren(rows.length === 0 ? element('caption', t('None.')) : '');
     if (rows.length > 0) table.createTHead().insertRow().append(...columns.map(column => element('th', labelOf(column))), element('td'));
     table.createTBody();
   }
@@ -57,4 +59,4 @@ function fillDeeds(cell, deeds, begin) {
   });
 }
 
-const labelOf = column => column[0].toUpperCase() + column.slice(1).replace(/[A-Z]/g, capital => ` ${capital.toLowerCase()}`);
+const labelOf = column => t(column[0].toUpperCase() + column.slice(1).replace(/[A-Z]/g, capital => ` ${capital.toLowerCase()}`));

@@ -2,6 +2,7 @@
 
 import { DEEDS, erasureOf, isMember } from './centre-actions.js';
 import { element, fill, write } from './centre-table.js';
+import { t, translatePage } from './language.js';
 
 const PAGED = ['rooms', 'conferences', 'erasures'];
 const SILENT_AFTER_MS = 6000;
@@ -27,7 +28,7 @@ async function call(url, options) {
   try {
     return await (await fetch(url, { ...options, signal: AbortSignal.timeout(ANSWER_WITHIN_MS) })).json();
   } catch {
-    return { done: false, reason: options ? 'No answer. It may have been done: look before you try again.' : 'No answer.' };
+    return { done: false, reason: options ? t('No answer. It may have been done: look before you try again.') : t('No answer.') };
   }
 }
 
@@ -40,15 +41,15 @@ function listen() {
     const news = JSON.parse(data);
     if (!news) return;
     overview = { ...overview, storeFault: '', ...news };
-    write($('live'), `Live from ${overview.node}`);
-    write($('alarm'), overview.storeFault && `The database is unavailable: ${overview.storeFault} What you see may be old.`);
+    write($('live'), t('Live from {node}', { node: overview.node }));
+    write($('alarm'), overview.storeFault && t('The database is unavailable: {reason} What you see may be old.', { reason: overview.storeFault }));
     draw();
   };
 
   function again() {
     source.close();
-    write($('live'), 'Not connected');
-    write($('alarm'), 'This node does not answer, or you are signed out. What you see is old. Reload, or open another node.');
+    write($('live'), t('Not connected'));
+    write($('alarm'), t('This node does not answer, or you are signed out. What you see is old. Reload, or open another node.'));
     listen();
   }
 }
@@ -68,8 +69,8 @@ async function loadPage() {
 function draw() {
   const members = overview.nodes.filter(isMember).map(node => node.name);
   const unwell = overview.nodes.filter(node => node.health !== 'up').length;
-  write($('summary'), overview.node ? `${overview.nodes.length - unwell} of ${overview.nodes.length} nodes are well` : '');
-  write($('version'), String(overview.version ?? ''));
+  write($('summary'), overview.node ? t('{well} of {all} nodes are well', { well: overview.nodes.length - unwell, all: overview.nodes.length }) : '');
+  write($('version'), t('Shared by all nodes, version {version}', { version: overview.version ?? '' }));
   offer($('filter').node, ['', ...members]);
   $('back').disabled = trail.length === 1;
   $('further').disabled = !page.next;
@@ -82,7 +83,7 @@ function draw() {
 
 function offer(select, choices, chosen = select.value) {
   if (select.length === choices.length && choices.every((choice, i) => select[i].value === choice)) return;
-  select.replaceChildren(...choices.map(choice => new Option(choice || 'any', choice, false, choice === chosen)));
+  select.replaceChildren(...choices.map(choice => new Option(choice || t('any'), choice, false, choice === chosen)));
 }
 
 function ask({ label, question, follows = '', action, body, field }) {
@@ -97,7 +98,7 @@ function ask({ label, question, follows = '', action, body, field }) {
     const { done, reason } = await call(urlOf(action), { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: sent });
     $('yes').disabled = false;
     if (done) dialog.close();
-    write($(dialog.open ? 'refusal' : 'outcome'), done ? `Done: ${reason}` : reason);
+    write($(dialog.open ? 'refusal' : 'outcome'), done ? t('Done: {reason}', { reason }) : reason);
   };
   dialog.showModal();
 }
@@ -109,7 +110,7 @@ function turnTo(pages) {
 }
 
 function show() {
-  const links = all('nav a');
+  const links = all('#parts a');
   const chosen = links.find(link => link.hash === location.hash) ?? links[0];
   part = chosen.hash.slice(1);
   for (const link of links) link.ariaCurrent = link === chosen ? 'page' : null;
@@ -130,5 +131,8 @@ $('user-data').onsubmit = event => {
 $('back').onclick = () => turnTo(trail.slice(0, -1));
 $('further').onclick = () => turnTo([...trail, page.next]);
 addEventListener('hashchange', show);
+await translatePage(language => `cluster/centre-${language}.json`);
 show();
 listen();
+const { links = [] } = await call(urlOf('links'));
+$('pages').prepend(...links.map(({ title, url }) => Object.assign(element('a', t(title)), { href: url, ...location.search && { search: location.search } })));

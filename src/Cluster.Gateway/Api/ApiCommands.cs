@@ -32,4 +32,14 @@ internal sealed class ApiCommands
         await call.AskAsync((Request<Nothing>)((QueryBinding)binding).RequestOf(room, command)).ConfigureAwait(false);
         call.Context.Response.StatusCode = StatusCodes.Status204NoContent;
     };
+
+    public static async Task GuestLinkAsync(ApiCall call)
+    {
+        var command = await call.Input.CommandAsync("guestLink").ConfigureAwait(false);
+        var binding = (QueryBinding)CommandBindings.Find(command.Name)!;
+        if (binding.Check(command) is { } incomplete) throw new ApiProblem(incomplete);
+        var request = binding.RequestOf(await call.RoomAsync().ConfigureAwait(false), command);
+        var fields = await binding.FieldsAsync(request, new QueryContext(call.Gateway.Dispatcher, call.Caller, command)).ConfigureAwait(false);
+        await call.ReplyAsync(UserCall.ValueOf(fields)).ConfigureAwait(false);
+    }
 }

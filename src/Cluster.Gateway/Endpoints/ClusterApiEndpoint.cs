@@ -51,6 +51,7 @@ public static class ClusterApiEndpoint
         ("PUT", $"{Room}/block", commands.Of("block", (_, command) => command with { Fields = RoomFields.None })),
         ("DELETE", $"{Room}/block", commands.Of("block", (_, command) => command with { Fields = new() { IsOff = true } })),
         ("PUT", $"{Room}/start", commands.Of("reschedule")),
+        ("POST", $"{Room}/guest-links", ApiCommands.GuestLinkAsync),
         ("PUT", $"{Room}/members/me", commands.Of("join")),
         ("DELETE", $"{Room}/members/me", commands.Of("leave")),
         ("GET", $"{Room}/messages", ApiQueries.HistoryAsync),

@@ -31,6 +31,7 @@ public static class ClusterCentreEndpoint
         foreach (var file in CentreFiles.Parts) routes.MapGet(file, context => CentreFiles.SendAsync(context, file));
         routes.MapGet("api/id", context => CentreCalls.SendAsync(context, StatusCodes.Status200OK, new() { ["cluster"] = clusterOf().ClusterId }));
         routes.MapGet("api/live", door.Guard((context, _) => feed.SendAsync(context)));
+        routes.MapGet("api/links", door.Guard((context, _) => CentreCalls.LinksAsync(context)));
         routes.MapGet("api/export", door.Guard(CentreCalls.ExportAsync));
         routes.MapGet("api/{name}", door.Guard((context, _) => CentreCalls.ViewAsync(context, clusterOf())));
         routes.MapPost("api/{name}", door.Guard((context, who) => CentreCalls.ActAsync(context, clusterOf(), who)));

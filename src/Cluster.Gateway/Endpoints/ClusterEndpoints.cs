@@ -34,7 +34,7 @@ public static class ClusterEndpoints
         services.AddClusterGateway().Configure(configure);
 
     /// <summary>
-    /// Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files. The user is
+    /// Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files and guests. The user is
     /// <c>HttpContext.User</c>, as <see cref="ClusterGatewayOptions"/> reads it.
     /// </summary>
     /// <remarks>
@@ -49,9 +49,13 @@ public static class ClusterEndpoints
         // Their addresses say who may use them: what an application asks of its users would keep out pages that another node served.
         endpoints.MapMethods($"{pattern.TrimEnd('/')}/files/{{token}}", [HttpMethods.Get, HttpMethods.Post, HttpMethods.Options], context =>
             gatewayOf().Files is { } files ? files.ServeAsync(context, (string)context.Request.RouteValues["token"]!) : RefuseAsync(context, StatusCodes.Status404NotFound, "This server keeps no files.")).AllowAnonymous();
-        var serve = endpoints.CreateApplicationBuilder().UseWebSockets().Use(_ => context => AcceptAsync(gatewayOf(), context)).Build();
+        MapSocket($"{pattern.TrimEnd('/')}/guest", isForGuests: true).AllowAnonymous().WithOrder(1); // A route of the application's own comes first.
+        return MapSocket(pattern, isForGuests: false).WithMetadata(HandshakeFilter.Marker);
+
         // Over HTTPS browsers speak HTTP/2, and there a WebSocket begins with CONNECT.
-        return endpoints.MapMethods(pattern, [HttpMethods.Get, HttpMethods.Connect], serve).WithMetadata(HandshakeFilter.Marker);
+        IEndpointConventionBuilder MapSocket(string path, bool isForGuests) => endpoints.MapMethods(
+            path, [HttpMethods.Get, HttpMethods.Connect],
+            endpoints.CreateApplicationBuilder().UseWebSockets().Use(_ => context => AcceptAsync(gatewayOf(), context, isForGuests)).Build());
     }
 
     /// <summary>
@@ -98,7 +102,7 @@ public static class ClusterEndpoints
         return services.GetRequiredService<T>;
     }
 
-    private static Task AcceptAsync(ClusterGateway gateway, HttpContext context)
+    private static Task AcceptAsync(ClusterGateway gateway, HttpContext context, bool isForGuests)
     {
         var origin = context.Request.Headers.Origin.ToString();
         if (!context.WebSockets.IsWebSocketRequest)
@@ -108,13 +112,13 @@ public static class ClusterEndpoints
             var foreign = $"Pages of {origin} may not connect here; serve them from a node, or add their origin to Cluster:Origins.";
             return HandshakeFilter.SayByeAsync(context, "ForeignOrigin", foreign);
         }
-        if (gateway.TryEnter()) return ServeAsync(gateway, context);
+        if (gateway.TryEnter()) return ServeAsync(gateway, context, isForGuests);
         return origin.Length > 0
             ? HandshakeFilter.SayByeAsync(context, "Full", gateway.Full)
             : RefuseAsync(context, StatusCodes.Status503ServiceUnavailable, gateway.Full);
     }
 
-    private static async Task ServeAsync(ClusterGateway gateway, HttpContext context)
+    private static async Task ServeAsync(ClusterGateway gateway, HttpContext context, bool isForGuests)
     {
         try
         {
@@ -125,7 +129,10 @@ public static class ClusterEndpoints
                 KeepAliveTimeout = GatewayLimits.SilenceAfterPing,
             }).ConfigureAwait(false);
             Activity.Current = null; // Else all that is said in days would be one trace.
-            await gateway.ServeAsync(socket, new Handshake(context, Credentials.Of(context, gateway.Options))).ConfigureAwait(false);
+            var credentials = isForGuests
+                ? Guests.CredentialsOf(context.Request.Headers.Authorization.ToString(), gateway.Dispatcher.GuestLinks)
+                : Credentials.Of(context, gateway.Options);
+            await gateway.ServeAsync(socket, new Handshake(context, credentials)).ConfigureAwait(false);
         }
         finally
         {

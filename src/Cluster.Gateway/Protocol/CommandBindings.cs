@@ -66,6 +66,7 @@ internal static class CommandBindings
         ["schedule"] = new RoomBinding(To.Conference, (user, f) => new ConferenceCommand.Schedule(user, f.Conference!.Plan!)),
         ["reschedule"] = new RoomBinding(To.Conference, (user, f) => new ConferenceCommand.Reschedule(user, f.Conference!.Plan!.Starts)),
         ["state"] = new QueryBinding<(ConferenceState State, long Head)>(To.Conference, (room, _) => new ConferenceStateRequest(room!), WriteState),
+        ["guestLink"] = new QueryBinding<(string Token, DateTimeOffset Expires)>(To.Conference, GuestLinkOf, WriteGuestLink),
         ["publish"] = MediaCall(),
         ["subscribe"] = MediaCall(),
         ["answer"] = MediaCall(),
@@ -92,6 +93,16 @@ internal static class CommandBindings
 
     private static MessageQuery QueryOf(ClientFrame.Command frame) =>
         new(frame.Text ?? "") { Author = frame.Fields.Author, ReplyTo = frame.Fields.Reply, Since = frame.Fields.Since, Until = frame.Fields.Until };
+
+    private static GuestLinkRequest GuestLinkOf(string? room, ClientFrame.Command frame) => new(room!, frame.Fields.Until == long.MaxValue
+        ? null
+        : DateTimeOffset.FromUnixTimeMilliseconds(Math.Min(frame.Fields.Until, DateTimeOffset.MaxValue.ToUnixTimeMilliseconds())));
+
+    private static void WriteGuestLink(Utf8JsonWriter json, (string Token, DateTimeOffset Expires) link, QueryContext asked)
+    {
+        json.WriteString("token", link.Token);
+        json.WriteNumber("until", link.Expires.ToUnixTimeMilliseconds());
+    }
 
     private static void WriteOwn(Utf8JsonWriter json, OwnRoomsPage page, QueryContext asked)
     {

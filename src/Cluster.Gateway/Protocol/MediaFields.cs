@@ -19,7 +19,8 @@ internal static class MediaFields
             case "publish" when Text(root, "sdp") is { } offer && List(root, "kinds", KindOf) is { } kinds:
                 return new MediaRequest.Publish(offer, kinds);
             case "subscribe" when List(root, "streams", StreamOf) is { } streams:
-                if (streams.Count(s => s.Kind != MediaKind.Audio) <= MediaUse.PicturesMax) return new MediaRequest.Subscribe(streams);
+                if (streams.Count(s => s.Kind != MediaKind.Audio) <= MediaUse.PicturesMax)
+                    return new MediaRequest.Subscribe(streams) { Small = SmallOf(root.GetProperty("streams")) };
                 why = $"a person receives at most {MediaUse.PicturesMax} pictures; choose among them.";
                 return null;
             case "answer" when Text(root, "sdp") is { } answer:
@@ -71,6 +72,13 @@ internal static class MediaFields
         }
         w.WriteEndArray();
     }
+
+    private static List<string> SmallOf(JsonElement streams) =>
+    [
+        .. streams.EnumerateArray()
+            .Where(stream => Text(stream, "kind") == "camera" && stream.TryGetProperty("small", out var small) && small.ValueKind == JsonValueKind.True)
+            .Select(stream => Text(stream, "user")!),
+    ];
 
     private static string? Text(JsonElement of, string name) => of.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
 

@@ -21,4 +21,13 @@ public sealed class ClusterGatewayOptions
     /// application may rely on names that nobody can guess.
     /// </summary>
     public bool ListsPublicRooms { get; set; }
+
+    /// <summary>
+    /// Whether hosts of a conference may make links for people without an account. Guests connect at <c>guest</c> below the
+    /// gateway's path, without the application's authentication, and can reach that one conference alone. Off by default.
+    /// </summary>
+    public bool AllowsGuests { get; set; }
+
+    /// <summary>Links to the application's own pages in the header of the control centre: each title with its URL, in this order.</summary>
+    public IDictionary<string, string> CentreLinks { get; } = new OrderedDictionary<string, string>(StringComparer.Ordinal);
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Claims;
+using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
@@ -14,7 +15,10 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
     private const string ShortType = "http://schemas.xmlsoap.org/ws/2005/05/identity/claimproperties/ShortTypeName";
 
     /// <summary>The user id; null if the principal has none that a user can have.</summary>
-    public string? User { get; private init; }
+    public string? User { get; init; }
+
+    /// <summary>Null for a user of the application.</summary>
+    public GuestLink? Guest { get; init; }
 
     /// <summary>Null if there is none, or if it is the id.</summary>
     public string? DisplayName { get; private init; }
@@ -36,6 +40,8 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
         var shown = name.Length > 0 && ValueOf(principal, name) is { } value ? DisplayNames.Clean(value) : "";
         return new(principal, expiry) { User = user, DisplayName = shown.Length == 0 || shown == user ? null : shown };
     }
+
+    public static Credentials Rejected(string fault) => new(new ClaimsPrincipal()) { Fault = fault };
 
     /// <summary>For a request that authentication or authorization has turned away. It never quotes the token.</summary>
     public static string WhyRejected(HttpRequest request) => request.Headers.Authorization.Count > 0

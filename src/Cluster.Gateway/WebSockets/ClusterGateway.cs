@@ -52,6 +52,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         {
             Media = media,
             ListsRooms = Options.ListsPublicRooms,
+            GuestLinks = Options.AllowsGuests ? new GuestLinks(() => node.Secrets, _time) : null,
             Policy = policy is null ? null : (user, intent, room) => policy.WhyNotAsync(user, WishOf(intent), room),
             Limits = new RateLimits(node.UserMessages, node.RoomMessages, _time),
             Filters = services.GetService<MessageFilters>(),

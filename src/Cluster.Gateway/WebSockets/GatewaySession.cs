@@ -46,8 +46,8 @@ internal sealed partial class GatewaySession : IRoomSubscriber
         _filesAt = handshake.FilesAt;
         From = _request.Connection.RemoteIpAddress;
         User = _credentials.User!;
-        _caller = new Caller(User, _credentials.Principal);
-        _names = new ClientNames(User, _host, gateway.Dispatcher.Users);
+        _caller = new Caller(User, _credentials.Principal) { Guest = _credentials.Guest };
+        _names = new ClientNames(User, _host, _caller.Guest is null ? gateway.Dispatcher.Users : null); // It would tell a guest who exists.
         _stays = new StayOrder(_lock);
     }
 
@@ -69,9 +69,10 @@ internal sealed partial class GatewaySession : IRoomSubscriber
         try
         {
             if (!await GreetAsync().ConfigureAwait(false)) return;
-            _host.Connected(User);
+            var hasPresence = _caller.Guest is null;
+            if (hasPresence) _host.Connected(User);
             try { await ReadAsync().ConfigureAwait(false); }
-            finally { _host.Disconnected(User); }
+            finally { if (hasPresence) _host.Disconnected(User); }
         }
         catch (Exception cause) when (IsOfTheConnection(cause))
         {
@@ -146,6 +147,8 @@ internal sealed partial class GatewaySession : IRoomSubscriber
             return Refuse("BadVersion", $"This server speaks version 1, not {hello.Version}; update the client.");
         if (hello.Rooms.Length > GatewayLimits.RoomsPerSession || hello.Rooms.Any(r => KeyOf(r.Room) is null))
             return Refuse("BadFrame", $"hello: rooms names more than {GatewayLimits.RoomsPerSession} rooms, or one whose name is not 1 to {GatewayLimits.RoomNameCharacters} characters.");
+        if (hello.Rooms.Select(resumed => UnlessForGuest("join", resumed.Room)).FirstOrDefault(rejection => rejection is not null) is { } foreign)
+            return Refuse("BadFrame", $"hello: {foreign.Message}");
         var now = _gateway.UtcNow;
         if (hello.Token is null) _client = NewClient();
         else if (_gateway.Tokens.Check(hello.Token, User, now, out var reason) is { } known) _client = known;
@@ -154,12 +157,15 @@ internal sealed partial class GatewaySession : IRoomSubscriber
         (_tokenAt, _spreadMs) = (Now, _gateway.SpreadMs);
         Answer(ServerFrames.Welcome(
             _client.ToString(), _gateway.Tokens.Issue(User, _client, now), resumed: hello.Token is not null, _gateway.NodeName, User, _spreadMs,
-            _gateway.Hosts(this, withSelf: true), Credentials.ExpiresAt - now));
+            _gateway.Hosts(this, withSelf: true), _caller.Guest is null ? Credentials.ExpiresAt - now : null)); // A guest has nothing to renew.
         foreach (var room in hello.Rooms) Resume(room);
         return true;
     }
 
     private string? KeyOf(string room) => _names.KeyOf(room);
+
+    private Rejection? UnlessForGuest(string command, string? room) =>
+        _caller.Guest is { } link ? Guests.Check(link, command, room is null ? null : KeyOf(room)) : null;
 
     private static ClientId NewClient()
     {
@@ -178,6 +184,9 @@ internal sealed partial class GatewaySession : IRoomSubscriber
                 case null:
                 case not null when _isClosing:
                     return;
+                case ClientFrame.Command asked when UnlessForGuest(asked.Name, asked.Room) is { } rejection:
+                    Reject(asked, rejection);
+                    break;
                 case ClientFrame.Command { Name: "renew" } renewal:
                     Answer(await RenewAsync(renewal).ConfigureAwait(false));
                     break;

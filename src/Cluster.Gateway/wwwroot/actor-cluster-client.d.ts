@@ -19,7 +19,7 @@ export type ItemKind = Open<
 
 export type ErrorCode = Open<
   | 'NoUser' | 'OtherUser' | 'Expired' | 'ForeignOrigin' | 'Unreachable' | 'Disposed' | 'ClientReset' | 'HandlerFailed' | 'TooManyWaiting'
-  | 'Blocked' | 'OtherDevice'
+  | 'Blocked' | 'OtherDevice' | 'LinkRevoked'
   | 'BadCommand' | 'BadRoomName' | 'FrameTooLong' | 'NotSupported' | 'NotInRoom' | 'NotInvited' | 'NotAllowed' | 'Removed' | 'Closed'
   | 'RoomExists' | 'RoomFull' | 'NoSuchMessage' | 'NoSuchFile' | 'FileTooLarge' | 'TextTooLong' | 'UnknownUser' | 'DataTooLarge'
   | 'DataTooDeep' | 'Filtered' | 'FilterFailed'>;
@@ -246,7 +246,7 @@ export class ClusterClient {
 }
 
 type ConferenceCommand =
-  | 'schedule' | 'reschedule' | 'join' | 'leave' | 'say' | 'delete' | 'history' | 'do' | 'state'
+  | 'schedule' | 'reschedule' | 'join' | 'leave' | 'say' | 'delete' | 'history' | 'do' | 'state' | 'guestLink'
   | 'publish' | 'subscribe' | 'answer' | 'candidates' | 'stop';
 
 /** The protocol without sockets and timers, for other transports. Each input appends what is to be done to `effects`. */

@@ -197,7 +197,7 @@ export class ClusterClient {
     const room = conferenceKey(name);
     this.#conferences.set(room, listener);
     const run = kind => (fields = {}) => this.#run(kind, room, given(fields));
-    const kinds = ['schedule', 'reschedule', 'join', 'leave', 'say', 'delete', 'history', 'do', 'state', 'publish', 'subscribe', 'answer', 'candidates', 'stop'];
+    const kinds = ['schedule', 'reschedule', 'join', 'leave', 'say', 'delete', 'history', 'do', 'state', 'guestLink', 'publish', 'subscribe', 'answer', 'candidates', 'stop'];
     return Object.fromEntries(kinds.map(kind => [kind, run(kind)]));
   }
 

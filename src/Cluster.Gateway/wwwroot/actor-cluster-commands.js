@@ -224,6 +224,7 @@ export function answerOf({ kind }, frame) {
       ...(frame.data !== undefined && { data: frame.data }),
     };
     case 'state': return { seq: frame.head ?? 0, iceServers: frame.iceServers ?? [], ...frame.state };
+    case 'guestLink': return { token: frame.token ?? '', until: frame.until ?? 0 };
     case 'publish':
     case 'subscribe': return { sdp: frame.sdp ?? null, new: frame.new === true, sections: frame.sections ?? [] };
     default: return { seq };

@@ -4,7 +4,7 @@ import type { ClusterClient, ErrorCode, HistoryPage, MediaKind, Message, Message
 
 export type ConferenceAction =
   | 'start' | 'end' | 'lock' | 'unlock' | 'pin' | 'unpin' | 'admit' | 'remove' | 'host' | 'unhost'
-  | 'mute' | 'unmute' | 'hand' | 'unhand' | 'send' | 'invite';
+  | 'mute' | 'unmute' | 'hand' | 'unhand' | 'send' | 'invite' | 'revokeLinks';
 
 export interface ConferencePlan {
   /** Unix time in milliseconds. */
@@ -29,6 +29,12 @@ export interface ConferenceMedia {
   onSpeaking: (users: Set<string>) => void;
   /** Why sending or receiving has failed for some seconds; null when it works again. */
   onTrouble: (way: 'send' | 'receive', message: string | null) => void;
+  /** The browser plays no sound until the user acts. Show a button that calls `resume`. */
+  onSoundBlocked: () => void;
+  /** Whether the camera is sent in two sizes, so that others can receive the small one. True by default; set it before `send`. */
+  simulcast: boolean;
+  /** Plays what the browser has blocked. Call it from a click or a key press. */
+  resume(): Promise<void>;
   /** Sets the tracks that the user sends. Null stops one; kinds that are absent stay as they are. */
   send(tracks: Partial<Record<MediaKind, MediaStreamTrack | null>>): Promise<void>;
 }
@@ -62,6 +68,10 @@ export class Conference {
   onEnded: (code: ErrorCode, message: string) => void;
 
   schedule(plan?: ConferencePlan): Promise<Sequenced>;
+  /** Begins the next meeting of a conference that has ended, with the settings of the last. For hosts. */
+  reopen(): Promise<Sequenced>;
+  /** Makes a link for people without an account. It expires after a day, or at `until`, within 90 days. For hosts. */
+  guestLink(until?: Date | number): Promise<{ token: string; until: number }>;
   /** Moves the start. Without a time, the conference opens at once. */
   reschedule(starts?: Date | number): Promise<Sequenced>;
   /** Resolves when the user is admitted. `onWaiting` is called once if they have to wait. */
@@ -72,3 +82,15 @@ export class Conference {
   do(act: ConferenceAction, options?: { whom?: string; media?: readonly MediaKind[] }): Promise<Sequenced>;
   history(after: number, limit: number): Promise<HistoryPage>;
 }
+
+/** What a guest link says, without checking its signature. Null if the text is none. */
+export function readGuestLink(token: string): { conference: string; until: number } | null;
+
+/**
+ * The access token of a guest, for a client whose `path` ends in `/guest`. The name has 1 to 40 characters. The same name and
+ * secret (16 or more letters, digits or dashes) make the same guest, who is not admitted again after a reload.
+ */
+export function guestPass(token: string, name: string, secret?: string): string;
+
+/** The name that a guest has chosen, from their user id. Null for other users. */
+export function guestNameOf(user: string): string | null;

@@ -8,6 +8,8 @@
 
 import { ConferenceMedia } from './actor-cluster-media.js';
 
+export { guestNameOf, guestPass, readGuestLink } from './actor-cluster-guests.js';
+
 const LOBBY_PAUSE_MS = 1000;
 
 export class Conference {
@@ -50,6 +52,15 @@ export class Conference {
 
   /** Makes it, with this user its host. {starts, expected, peopleMax, lobby, media} */
   schedule(plan = {}) { return this.#calls.schedule(plan); }
+
+  /** Begins the next meeting of a conference that has ended, as a host, with the settings of the last. */
+  async reopen() {
+    const { expected, peopleMax, lobby, media } = await this.#calls.state();
+    return this.schedule({ expected, peopleMax, lobby, media });
+  }
+
+  /** Makes a link for people without an account, as a host. It expires after a day, or at `until`. */
+  guestLink(until) { return this.#calls.guestLink({ until: until && +until }); }
 
   /** Moves the start, as a host; without a time it opens at once. */
   reschedule(starts) { return this.#calls.reschedule({ starts: starts && +starts }); }

@@ -1,6 +1,8 @@
 // Audio and video of a conference in a browser: what this user sends, and what he receives from the others. Knows no page.
 // Whatever breaks, a connection, the media server, its node, is begun anew by itself; until then the last picture stays.
 
+import { PictureSizes, cameraEncodings, packetsOf } from './actor-cluster-sizes.js';
+
 const PICTURES_MAX = 9; // So many a person receives: screens first, then the cameras of whoever spoke last.
 const GATHERED_WITHIN_MS = 1000;
 const VOICES_MAX = 51; // With the pictures 60 streams, as many as a media server sends to one person.
@@ -9,6 +11,7 @@ const TOLD_AFTER = 5; // Failures, or three seconds.
 const LEFT_BEHIND_MS = 5000;
 const SHOWN_WITHIN_MS = 300; // Closing a connection holds up the page, so a new picture is painted first.
 const LISTEN_EVERY_MS = 300;
+const COUNT_EVERY_MS = 2000;
 const SPEAKS_ABOVE = 0.02; // Of an audio level from 0 to 1.
 const KINDS = ['audio', 'camera', 'screen'];
 const keyOf = (user, kind) => JSON.stringify([user, kind]);
@@ -31,6 +34,10 @@ export class ConferenceMedia {
     receive: new Job(() => this.#receive(), message => this.onTrouble('receive', message)),
   };
   #listening = null;
+  #sizes = new PictureSizes();
+  #countedAt = 0;
+  #lookedAt = '';
+  #blocked = new Set();
 
   constructor(conference, calls, me) {
     [this.#conference, this.#calls, this.#me] = [conference, calls, me];
@@ -40,6 +47,17 @@ export class ConferenceMedia {
     this.onSpeaking = () => {};
     /** (way, message): why nothing can be sent, or received, for some seconds now; null when it can again. It is tried on by itself. */
     this.onTrouble = () => {};
+    /** (): the browser plays no sound until the user acts; call resume() from a click. */
+    this.onSoundBlocked = () => {};
+    /** Whether the camera is sent in two sizes. */
+    this.simulcast = true;
+  }
+
+  /** Plays what the browser has blocked. */
+  async resume() {
+    const blocked = [...this.#blocked].filter(element => element.srcObject);
+    this.#blocked.clear();
+    await Promise.all(blocked.map(element => this.#start(element)));
   }
 
   /** What this user sends from now on: {audio, camera, screen}, each a MediaStreamTrack or null. Those that are not named stay. */
@@ -99,7 +117,9 @@ export class ConferenceMedia {
     const others = [...this.#conference.people.keys()].filter(user => user !== this.#me).sort((a, b) => (this.#lastSpoke.get(b) ?? 0) - (this.#lastSpoke.get(a) ?? 0));
     const all = kind => others.filter(user => this.#sends(user, kind)).map(user => ({ user, kind }));
     const isMuted = ({ user }) => this.#conference.people.get(user).muted; // Last in line: who is not received is never heard to speak, and would never get a place.
-    return [...all('audio').sort((a, b) => isMuted(a) - isMuted(b)).slice(0, VOICES_MAX), ...[...all('screen'), ...all('camera')].slice(0, PICTURES_MAX)];
+    const cameras = all('camera');
+    for (const camera of cameras) if (this.#sizes.isSmall(this.#shown.get(keyOf(camera.user, 'camera'))?.element, cameras.length, performance.now())) camera.small = true;
+    return [...all('audio').sort((a, b) => isMuted(a) - isMuted(b)).slice(0, VOICES_MAX), ...[...all('screen'), ...cameras].slice(0, PICTURES_MAX)];
   }
 
   /** One connection for all that is sent; a track that takes another's place needs no new offer. */
@@ -116,7 +136,7 @@ export class ConferenceMedia {
         const [track, sender] = [this.#tracks.get(kind) ?? null, sending.senders.get(kind)];
         if (sender) await sender.replaceTrack(track);
         else if (track) {
-          sending.senders.set(kind, sending.pc.addTransceiver(track, { direction: 'sendonly', sendEncodings: [kind === 'camera' ? { scaleResolutionDownBy: this.#cameraScale } : {}] }).sender);
+          sending.senders.set(kind, sending.pc.addTransceiver(track, { direction: 'sendonly', sendEncodings: kind === 'camera' ? cameraEncodings(this.simulcast, this.#cameraScale) : [{}] }).sender);
           isNew = true;
         }
       }
@@ -173,7 +193,7 @@ export class ConferenceMedia {
     for (const { mid, user, kind } of offer.sections) {
       const key = keyOf(user, kind);
       const track = tracks.get(mid);
-      if (track && this.#shown.get(key)?.track !== track) play(track, async element => {
+      if (track && this.#shown.get(key)?.track !== track) play(track, element => this.#start(element), async element => {
         if (kind !== 'audio') await settled(this.#shown.get(key)?.element, element);
         if (this.#shown.get(key)?.track !== track && this.#receiving?.pc === pc && this.#sends(user, kind)) this.#show(key, { track, element });
         else element.srcObject = null;
@@ -204,8 +224,20 @@ export class ConferenceMedia {
     const sender = sending?.senders.get('camera');
     const parameters = sender?.getParameters();
     if (!parameters?.encodings[0] || parameters.encodings[0].scaleResolutionDownBy === this.#cameraScale) return;
-    parameters.encodings[0].scaleResolutionDownBy = this.#cameraScale;
+    const scaled = cameraEncodings(parameters.encodings.length > 1, this.#cameraScale);
+    parameters.encodings.forEach((encoding, i) => { encoding.scaleResolutionDownBy = scaled[i].scaleResolutionDownBy; });
     sender.setParameters(parameters).catch(() => {}); // The connection has ended.
+  }
+
+  async #start(element) {
+    try {
+      await element.play();
+    } catch (error) {
+      if (error.name !== 'NotAllowedError') return; // The track has ended.
+      for (const earlier of this.#blocked) if (!earlier.srcObject?.active) this.#blocked.delete(earlier);
+      this.#blocked.add(element);
+      this.onSoundBlocked();
+    }
   }
 
   #stillIn(turn) { if (turn !== this.#turn) throw new Error('All connections have begun anew meanwhile.'); }
@@ -247,7 +279,13 @@ export class ConferenceMedia {
     }
     for (const user of speaking) this.#lastSpoke.set(user, Date.now());
     this.onSpeaking(speaking);
-    if (this.#conference.people.size > PICTURES_MAX) this.look();
+    if (this.#receiving?.pc && performance.now() - this.#countedAt >= COUNT_EVERY_MS) {
+      this.#countedAt = performance.now();
+      packetsOf(this.#receiving.pc).then(totals => this.#sizes.count(totals, performance.now()), () => {}); // The connection has ended.
+    }
+    const wanted = textOf(this.#wanted());
+    if (wanted !== this.#lookedAt) this.look(); // Only on a change, which keeps the pauses between failed attempts.
+    this.#lookedAt = wanted;
   }
 }
 
@@ -303,7 +341,7 @@ class Job {
   }
 }
 
-const textOf = streams => streams.map(s => keyOf(s.user, s.kind)).sort().join();
+const textOf = streams => streams.map(s => `${keyOf(s.user, s.kind)}${s.small ? ' small' : ''}`).sort().join();
 
 function closeLater(pc, ms) {
   setTimeout(() => pc.close(), ms);
@@ -333,11 +371,11 @@ async function settled(former, next) {
 }
 
 /** Calls back with an element that plays the track as soon as it has something to show or to be heard. */
-function play(track, then) {
+function play(track, start, then) {
   const begin = () => {
-    const element = Object.assign(document.createElement(track.kind), { autoplay: true, playsInline: true, srcObject: new MediaStream([track]) });
+    const element = Object.assign(document.createElement(track.kind), { autoplay: true, playsInline: true, muted: track.kind === 'video', srcObject: new MediaStream([track]) });
     element.addEventListener('loadeddata', () => then(element), { once: true });
-    element.play().catch(() => {}); // The track has ended.
+    start(element);
   };
   if (track.muted && track.kind === 'audio') track.addEventListener('unmute', begin, { once: true });
   else begin();

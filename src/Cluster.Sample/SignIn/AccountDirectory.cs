@@ -6,9 +6,10 @@ using ActorCluster.Users;
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>Resolves names as the sign-in does. Users without an account, of a proxy or of <c>?user=</c>, go by their exact names.</summary>
-internal sealed class AccountDirectory(SampleStore store, IPresence presence, SignInOptions options) : IUserDirectory
+internal sealed class AccountDirectory(SampleStore store, AccountBook book, IPresence presence, SignInOptions options) : IUserDirectory
 {
     private readonly string _accounts = store.Address.Table("sample_account");
+    private readonly string _profiles = store.Address.Table("sample_profile");
 
     public async ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel)
     {
@@ -21,23 +22,25 @@ internal sealed class AccountDirectory(SampleStore store, IPresence presence, Si
 
     public async ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(ClaimsPrincipal caller, IReadOnlyList<string> ids, CancellationToken cancel)
     {
-        if (NamesAnybody(caller)) return Profiles(ids);
         var sql = store.Address.Sql;
-        var accounts = await NamesAsync($"SELECT name FROM {_accounts} WHERE {sql.Among("name", "ids")}", ("ids", sql.List(ids)));
-        return Profiles(accounts.Union(ids.Where(id => options.Proxy.Header.Length > 0 && id.StartsWith('@'))));
+        var accounts = await ProfilesAsync(sql.Among("a.name", "ids"), ("ids", sql.List(ids)));
+        var others = ids.Where(id => NamesAnybody(caller) || (options.Proxy.Header.Length > 0 && id.StartsWith('@')));
+        return [.. accounts.UnionBy(others.Select(id => new UserProfile(id, id)), profile => profile.Id)];
     }
 
-    public async ValueTask<IReadOnlyList<UserProfile>> SearchAsync(ClaimsPrincipal caller, string text, int limit, CancellationToken cancel) =>
-        Skeleton.Of(text) is { Length: > 0 } part
-            ? Profiles(await NamesAsync(
-                $"SELECT name FROM {_accounts} WHERE {store.Address.Sql.Position}(skeleton, @part) > 0 ORDER BY length(skeleton), name LIMIT @limit",
-                ("part", part), ("limit", limit)))
-            : [];
+    public async ValueTask<IReadOnlyList<UserProfile>> SearchAsync(ClaimsPrincipal caller, string text, int limit, CancellationToken cancel)
+    {
+        var (condition, values) = book.Matching(text);
+        return await ProfilesAsync($"{condition} AND coalesce(p.is_locked, 0) = 0 ORDER BY length(a.skeleton), a.name LIMIT @limit", [.. values, ("limit", limit)]);
+    }
 
     /// <summary>With <c>?user=</c> every name is a user.</summary>
     private static bool NamesAnybody(ClaimsPrincipal caller) => caller.Identity?.AuthenticationType == SampleIdentity.Way;
 
-    private static List<UserProfile> Profiles(IEnumerable<string> names) => [.. names.Select(name => new UserProfile(name, name))];
+    private Task<List<UserProfile>> ProfilesAsync(string where, params (string Name, object Value)[] values) => store.Reader.ReadAsync(
+        new StoreStatement(
+            $"SELECT a.name, coalesce(nullif(p.display_name, ''), a.name) FROM {_accounts} a LEFT JOIN {_profiles} p ON p.name = a.name WHERE {where}", values),
+        row => new UserProfile(row.GetString(0), row.GetString(1)));
 
     private Task<List<string>> NamesAsync(string sql, params (string Name, object Value)[] values) =>
         store.Reader.ReadAsync(new StoreStatement(sql, values), row => row.GetString(0));

@@ -59,6 +59,23 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
         return account with { Password = hash };
     }
 
+    /// <summary>Ends the account's sessions by a new password. False if it is an OpenID account, or has another password by now.</summary>
+    /// <param name="name">Of the account.</param>
+    /// <param name="hash">Of the new password.</param>
+    /// <param name="before">The hash that was verified; null for a reset.</param>
+    /// <param name="kept">The session that goes on; null for none.</param>
+    public bool SetPassword(string name, string hash, string? before = null, string? kept = null)
+    {
+        using var db = store.Open();
+        db.Begin();
+        var sql = $"UPDATE sample_account SET password = @hash WHERE name = @name AND subject IS NULL {(before is null ? "" : "AND password = @before")}";
+        if (db.Run(sql, ("name", name), ("hash", hash), ("before", before ?? "")) == 0) return false;
+        SessionTable.NoteCredential(db, name, since: time.GetUtcNow().ToUnixTimeSeconds(), time.GetUtcNow());
+        if (kept is not null) SessionTable.Keep(db, kept, before!, hash);
+        db.Commit();
+        return true;
+    }
+
     /// <summary>The name of somebody whom an OpenID provider knows by <paramref name="subject"/>: given at the first sign-in, the same for ever.</summary>
     /// <param name="subject">Provider and subject.</param>
     /// <param name="wished">What he would be called; somebody else's name is not given twice, but gets a number.</param>
@@ -96,9 +113,14 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
     private static bool Spend(SampleSession db, string code) =>
         db.Run("UPDATE sample_first_admin SET code = '' WHERE code = @code AND code <> ''", ("code", code.Trim().ToUpperInvariant())) == 1;
 
-    private static bool Insert(SampleSession db, Account account, string? subject) => db.Run(
-        "INSERT INTO sample_account(name, skeleton, password, subject, is_admin) VALUES(@name, @skeleton, @password, @subject, @admin) ON CONFLICT DO NOTHING",
-        ("name", account.Name), ("skeleton", Skeleton.Of(account.Name)), ("password", account.Password), ("subject", subject), ("admin", account.IsAdmin ? 1 : 0)) == 1;
+    private static bool Insert(SampleSession db, Account account, string? subject)
+    {
+        var inserted = db.Run(
+            "INSERT INTO sample_account(name, skeleton, password, subject, is_admin) VALUES(@name, @skeleton, @password, @subject, @admin) ON CONFLICT DO NOTHING",
+            ("name", account.Name), ("skeleton", Skeleton.Of(account.Name)), ("password", account.Password), ("subject", subject), ("admin", account.IsAdmin ? 1 : 0));
+        if (inserted == 1) db.Run("DELETE FROM sample_profile WHERE name = @name", ("name", account.Name)); // Of an account that was deleted by SQL.
+        return inserted == 1;
+    }
 
     private static Account Row(DbDataReader row) => new(row.GetString(0), row.IsDBNull(1) ? null : row.GetString(1), row.GetInt32(2) != 0);
 }

@@ -45,14 +45,20 @@ internal static class OidcSignIn
             {
                 context.Principal = Recognize(context.Principal!, settings, context.HttpContext);
                 context.Properties!.IsPersistent = true;
+                if (context.Principal is null) Reject("locked");
             }
             catch (IOException cause)
             {
                 Log(context.HttpContext).AccountsAway(cause.Message);
-                context.Response.Redirect(SignInPage.WithProblem("accounts"));
-                context.HandleResponse();
+                Reject("accounts");
             }
             return Task.CompletedTask;
+
+            void Reject(string problem)
+            {
+                context.Response.Redirect(SignInPage.WithProblem(problem));
+                context.HandleResponse();
+            }
         };
         options.Events.OnRemoteFailure = context =>
         {
@@ -83,14 +89,17 @@ internal static class OidcSignIn
     }
 
     /// <summary>The subject is who he is; what else the provider says of him may change, and may be somebody else's.</summary>
-    private static ClaimsPrincipal Recognize(ClaimsPrincipal foreign, OidcOptions settings, HttpContext context)
+    /// <returns>Null if the account is locked.</returns>
+    private static ClaimsPrincipal? Recognize(ClaimsPrincipal foreign, OidcOptions settings, HttpContext context)
     {
         var subject = foreign.FindFirst("sub") ?? throw new InvalidOperationException($"{settings.Name} names no subject.");
         var wished = s_names.Select(name => AccountName.Read(foreign.FindFirst(name)?.Value.Split('@')[0].Trim())).FirstOrDefault(read => read.Fault is null).Name ?? "user";
         var isAdmin = settings.Admin is { } rule && foreign.HasClaim(rule.Name, rule.Value);
         var account = context.RequestServices.GetRequiredService<Accounts>().NameOf($"{subject.Issuer} {subject.Value}", wished, settings.Name);
         if (settings.Admin is { } missed && foreign.FindFirst(missed.Name) is null) Log(context).NoAdminClaim(settings.Name, missed.Name, account);
-        return Person.Of(account, isAdmin, "oidc", context.RequestServices.GetRequiredService<SessionTable>().Begin(account, password: null));
+        if (context.RequestServices.GetRequiredService<AccountBook>().Find(account) is { Locked: true }) return null;
+        var device = context.RequestServices.GetRequiredService<ProxySignIn>().DeviceOf(context);
+        return Person.Of(account, isAdmin, "oidc", context.RequestServices.GetRequiredService<SessionTable>().Begin(account, password: null, device));
     }
 
     private static ILogger Log(HttpContext context) => context.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(OidcSignIn));

@@ -42,6 +42,14 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
         return from.AddressFamily == AddressFamily.InterNetworkV6 ? Convert.ToHexString(from.GetAddressBytes().AsSpan(0, 8)) : from.ToString();
     }
 
+    /// <summary>What tells a user's sessions apart.</summary>
+    public (string Agent, string Address) DeviceOf(HttpContext context)
+    {
+        var from = BrowserOf(context);
+        var agent = string.Concat(context.Request.Headers.UserAgent.ToString().Where(c => c is >= ' ' and <= '~').Take(300));
+        return (agent, $"{(from is { IsIPv4MappedToIPv6: true } ? from.MapToIPv4() : from)}");
+    }
+
     /// <summary>Lets the gateway see the browser's address. It comes after sign-in, which must see the proxy's.</summary>
     public Task ShowBrowser(HttpContext context, RequestDelegate next)
     {

@@ -17,6 +17,7 @@ internal sealed class SampleStore(StoreAddress store)
             "CREATE TABLE IF NOT EXISTS sample_key(number BIGINT PRIMARY KEY, data TEXT NOT NULL)",
         ]),
         new("sample", 2, _ => SessionTable.Statements),
+        new("sample", 3, _ => [AccountBook.Table, SessionTable.Devices]),
     ];
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);

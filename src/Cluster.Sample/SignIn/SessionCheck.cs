@@ -25,8 +25,7 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
         var path = context.Request.Path;
         if (!context.Items.ContainsKey(s_unchecked) || path.StartsWithSegments("/health") || path.StartsWithSegments("/CAMServer") || path == "/cluster/status")
             return next(context);
-        var refusal = new Refusal("The accounts cannot be reached now. Try again in a moment.");
-        return Results.Json(refusal, AccountJson.Default.Refusal, statusCode: StatusCodes.Status503ServiceUnavailable).ExecuteAsync(context);
+        return Refusal.Unavailable.SendAsync(context);
     }
 
     public async Task ValidateAsync(CookieValidatePrincipalContext context)

@@ -21,21 +21,29 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         $"INSERT INTO sample_credential SELECT name, {Credential}, 0 FROM sample_account WHERE TRUE ON CONFLICT DO NOTHING",
     ];
 
+    /// <summary>From where a session began.</summary>
+    public const string Devices = "CREATE TABLE IF NOT EXISTS sample_device(id TEXT PRIMARY KEY, agent TEXT NOT NULL, address TEXT NOT NULL)";
+
+    private const int ListedMax = 100;
     private const string Credential = "coalesce(password, subject, '')";
     private const int IdsPerRead = 500;
 
     /// <summary>Returns the id of a new session.</summary>
     /// <param name="name">Of the account.</param>
     /// <param name="password">The hash that was verified, so that a reset in between is not missed; null for an OpenID account.</param>
+    /// <param name="device">Shown to the user in the list of their sessions.</param>
     /// <exception cref="IOException">The database does not answer.</exception>
-    public string Begin(string name, string? password)
+    public string Begin(string name, string? password, (string Agent, string Address) device)
     {
         var id = RandomNumberGenerator.GetHexString(32, lowercase: true);
         var now = time.GetUtcNow();
         using var db = store.Open();
         db.Begin();
         // A day later than the cookie, whose expiry each node judges by its own clock.
-        db.Run("DELETE FROM sample_session WHERE expires < @old", ("old", now.AddDays(-1).ToUnixTimeSeconds()));
+        var old = ("old", (object)now.AddDays(-1).ToUnixTimeSeconds());
+        db.Run("DELETE FROM sample_device WHERE id IN (SELECT id FROM sample_session WHERE expires < @old)", old);
+        db.Run("DELETE FROM sample_session WHERE expires < @old", old);
+        db.Run("INSERT INTO sample_device VALUES(@id, @agent, @address)", ("id", id), ("agent", device.Agent), ("address", device.Address));
         db.Run(
             $"INSERT INTO sample_session SELECT @id, name, {(password is null ? "subject" : "@password")}, @expires FROM sample_account WHERE name = @name",
             ("id", id), ("name", name), ("password", password ?? ""), ("expires", (now + Lifetime).ToUnixTimeSeconds()));
@@ -64,6 +72,32 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         db.Run("UPDATE sample_session SET credential = '' WHERE id = @id", ("id", id));
     }
 
+    /// <summary>Ends one session of a user, or with a null id all but the current one.</summary>
+    /// <exception cref="IOException">The database does not answer.</exception>
+    public void EndOwn(string name, string? id, string current)
+    {
+        using var db = store.Open();
+        db.Run($"UPDATE sample_session SET credential = '' WHERE name = @name AND id {(id is null ? "<>" : "=")} @id", ("name", name), ("id", id ?? current));
+    }
+
+    /// <summary>A user's sessions that last, the newest first.</summary>
+    /// <exception cref="IOException">The database does not answer.</exception>
+    public List<SessionView> Of(string name, string current)
+    {
+        using var db = store.Open();
+        return db.Read(
+            row => new SessionView(
+                row.GetString(0), (row.GetInt64(1) - (long)Lifetime.TotalSeconds) * 1_000, row.GetString(2), row.GetString(3), row.GetString(0) == current),
+            $"""
+            SELECT s.id, s.expires, coalesce(d.agent, ''), coalesce(d.address, '')
+            FROM sample_session s JOIN sample_account a ON a.name = s.name LEFT JOIN sample_device d ON d.id = s.id
+            WHERE s.name = @name AND s.expires > @now AND credential <> '' AND credential = {Credential}
+            ORDER BY s.expires DESC
+            LIMIT {ListedMax}
+            """,
+            ("name", name), ("now", time.GetUtcNow().ToUnixTimeSeconds()));
+    }
+
     /// <summary>Whether each of these sessions lasts. One that the database does not have is left out.</summary>
     /// <exception cref="System.Data.Common.DbException">The database does not answer.</exception>
     public async Task<Dictionary<string, bool>> ReadAsync(IEnumerable<string> ids)
@@ -73,8 +107,8 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         {
             var statement = new StoreStatement(
                 $"""
-                SELECT id, CASE WHEN credential <> '' AND credential = {Credential} THEN 1 ELSE 0 END
-                FROM sample_session s LEFT JOIN sample_account a ON a.name = s.name
+                SELECT id, CASE WHEN credential <> '' AND credential = {Credential} AND coalesce(is_locked, 0) = 0 THEN 1 ELSE 0 END
+                FROM sample_session s LEFT JOIN sample_account a ON a.name = s.name LEFT JOIN sample_profile p ON p.name = s.name
                 WHERE id IN ({string.Join(", ", some.Select((_, i) => $"@id{i}"))})
                 """,
                 [.. some.Select((id, i) => ($"id{i}", (object)id))]);
@@ -96,12 +130,16 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         """,
         ("name", name), ("since", since), ("now", now.ToUnixTimeSeconds()));
 
-    /// <summary>For an OpenID account that is made again after it was deleted: it has the credential of its former sessions.</summary>
+    /// <summary>Ends sessions whose credential stays the same, as after a lock, or when a deleted OpenID account is made again.</summary>
     public static void EndAll(SampleSession db, string name, DateTimeOffset now)
     {
         db.Run("UPDATE sample_session SET credential = '' WHERE name = @name", ("name", name));
         db.Run("UPDATE sample_credential SET since = @now WHERE name = @name", ("name", name), ("now", now.ToUnixTimeSeconds()));
     }
+
+    /// <summary>Lets the session that has changed the password go on.</summary>
+    public static void Keep(SampleSession db, string id, string before, string after) =>
+        db.Run("UPDATE sample_session SET credential = @after WHERE id = @id AND credential = @before", ("id", id), ("before", before), ("after", after));
 
     /// <summary>The same password has a stronger hash now: its sessions go on.</summary>
     public static void Rehashed(SampleSession db, string name, string before, string after)

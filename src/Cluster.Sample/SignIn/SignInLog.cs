@@ -17,4 +17,7 @@ internal static partial class SignInLog
     [LoggerMessage(5, LogLevel.Warning, "{Provider} sent no claim '{Claim}' for {User}, so SignIn:Oidc:Admin makes no admin. " +
         "If the provider sends it only for a certain scope, add that to SignIn:Oidc:Scopes.")]
     public static partial void NoAdminClaim(this ILogger log, string provider, string claim, string user);
+
+    [LoggerMessage(6, LogLevel.Information, "Admin {Admin} has changed an account: {Action} {User}")]
+    public static partial void AccountChanged(this ILogger log, string admin, string action, string user);
 }

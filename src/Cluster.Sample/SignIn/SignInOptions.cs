@@ -19,6 +19,9 @@ internal sealed class SignInOptions
     /// <summary>Domain of the cookie, for nodes with several names below it; empty: the name in the browser's address line alone.</summary>
     public string Domain { get; private set; } = "";
 
+    /// <summary>Whether hosts of conferences may make links for people without an account.</summary>
+    public bool Guests { get; private set; } = true;
+
     public OidcOptions Oidc { get; } = new();
 
     public ProxyOptions Proxy { get; } = new();
@@ -48,6 +51,10 @@ internal sealed class SignInOptions
             case "REGISTER":
                 if (TypedValues.Switch(value) is not { } register) return MustBeSwitch;
                 Register = register;
+                return null;
+            case "GUESTS":
+                if (TypedValues.Switch(value) is not { } guests) return MustBeSwitch;
+                Guests = guests;
                 return null;
             case "DOMAIN":
                 Domain = value.TrimStart('.');

@@ -33,6 +33,7 @@ internal static class SignInSetup
         services.AddHostedService(provider => provider.GetRequiredService<SessionWatch>());
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<Accounts>().AddSingleton<AccountDesk>().AddSingleton<AccountRoutes>().AddSingleton<IUserDirectory, AccountDirectory>();
+        services.AddSingleton<AccountGate>().AddSingleton<AccountBook>().AddSingleton<OwnAccountRoutes>().AddSingleton<AdminRoutes>();
         services.AddSingleton<FirstAdminWatch>().AddSingleton<Throttle>().AddSingleton(new ProxySignIn(options.Proxy));
 
         var authentication = services.AddAuthentication(Cookie).AddCookie(cookie =>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using ActorCluster.Search;
 
 namespace ActorCluster.Sample.SignIn;
 
@@ -19,7 +20,7 @@ internal static class Skeleton
     public static string Of(string name)
     {
         var skeleton = new StringBuilder(name.Length);
-        foreach (var rune in string.Concat(Composition.TakeApart(name)).EnumerateRunes())
+        foreach (var rune in string.Concat(Composition.TakeApart(string.Concat(name.Select(TextFold.UsualWidth)))).EnumerateRunes())
         {
             var kind = Rune.GetUnicodeCategory(rune);
             if (kind == UnicodeCategory.DecimalDigitNumber) Add((char)('0' + (int)Rune.GetNumericValue(rune)));

@@ -1,10 +1,14 @@
 // What the chat page tells of a room beside its messages, and what one may do with it: its head, who is in it, rights, invitations.
 
-import { $, apart, attempt, button, element, sure } from './page.js';
+import { t } from './language.js';
+import { $, apart, attempt, button, element, notice, sure } from './page.js';
+import { isComposing } from './shell/controls.js';
+import { nameOf, named } from './shell/names.js';
 
 const MEMBERS_MAX = 500;
 const ROLES = ['guest', 'member', 'moderator', 'owner'];
-const ACTS = { moderator: 'Make moderator', owner: 'Make owner', member: 'Make plain member', guest: 'Make guest', remove: 'Remove', ban: 'Ban' };
+const ACTS = { moderator: t('Make moderator'), owner: t('Make owner'), member: t('Make plain member'), guest: t('Make guest'), remove: t('Remove'), ban: t('Ban') };
+const ROLE_WORDS = { guest: t('guest'), moderator: t('moderator'), owner: t('owner') };
 
 export class About {
   #client;
@@ -20,7 +24,7 @@ export class About {
     this.onMembers = () => {};
     $('more').addEventListener('click', () => this.#open($('about').hidden));
     $('about').addEventListener('keydown', event => {
-      if (event.key !== 'Escape') return;
+      if (event.key !== 'Escape' || isComposing(event)) return;
       this.#open(false);
       $('more').focus();
     });
@@ -40,6 +44,19 @@ export class About {
       });
     });
     $('leave').addEventListener('click', () => attempt(() => leave(this.#room)));
+    $('block').addEventListener('click', () => attempt(async () => {
+      const off = $('block').dataset.blocked === 'true';
+      await client.block(this.#room.name, { off });
+      this.#showBlock(!off);
+      notice(off ? t('This person can write to you again.') : t('This person can no longer write to you or invite you.'), 'done');
+    }));
+  }
+
+  close() { this.#open(false); }
+
+  #showBlock(isBlocked) {
+    $('block').dataset.blocked = isBlocked;
+    $('block').textContent = isBlocked ? t('Unblock') : t('Block');
   }
 
   /** Those who are shown: to be watched. */
@@ -64,10 +81,13 @@ export class About {
     if (!room) return;
     $('title').replaceChildren(apart(room.label));
     $('topic').replaceChildren(apart(room.kind === 'direct' ? this.#people.of(room.name).words : room.topic));
-    $('more').hidden = room.kind === 'direct';
-    $('more').textContent = room.members === null ? 'People' : `${room.members} ${room.members === 1 ? 'member' : 'members'}`;
-    for (const part of document.querySelectorAll('#about .for-moderators')) part.hidden = ROLES.indexOf(room.role) < ROLES.indexOf('moderator');
-    $('invite').hidden = room.role === 'guest';
+    const isDirect = room.kind === 'direct';
+    $('more').textContent = isDirect ? t('More') : room.members === null ? t('People') : t('{count} member|{count} members', { count: room.members });
+    for (const part of document.querySelectorAll('#about .for-moderators')) part.hidden = isDirect || ROLES.indexOf(room.role) < ROLES.indexOf('moderator');
+    $('invite').hidden = isDirect || room.role === 'guest';
+    $('members').hidden = isDirect;
+    $('block').hidden = !isDirect || room.name === this.#client.user;
+    $('leave').textContent = isDirect ? t('Hide the conversation') : t('Leave the room');
     const former = new Map([...$('members').children].map(entry => [entry.dataset.user, entry]));
     for (const { user, role } of this.#members) {
       const entry = former.get(user) ?? this.#make(user);
@@ -92,6 +112,11 @@ export class About {
 
   async #read() {
     const room = this.#room;
+    if (room.kind === 'direct') {
+      const { users } = await this.#client.blocked().catch(() => ({ users: [] }));
+      if (room === this.#room) this.#showBlock(users.includes(room.name));
+      return;
+    }
     const { members } = await this.#client.members(room.key, { limit: MEMBERS_MAX }).catch(() => ({ members: this.#members })); // Without the store it stays as it was.
     if (room !== this.#room || $('about').hidden) return;
     this.#members = members;
@@ -102,8 +127,8 @@ export class About {
   #make(user) {
     const [entry, person, note] = [element('li'), user === this.#client.user ? element('span') : button('', () => this.#talk(user)), element('span', '', 'note')];
     entry.dataset.user = user;
-    person.append(apart(user));
-    person.title = user === this.#client.user ? 'You' : 'Talk to';
+    person.append(named(user));
+    person.title = user === this.#client.user ? t('You') : t('Talk to {name}', { name: nameOf(user) });
     entry.append(person, note);
     return entry;
   }
@@ -111,7 +136,7 @@ export class About {
   #fill(entry, user, role) {
     const { show, words } = this.#people.of(user);
     entry.className = show;
-    entry.children[1].textContent = [role === 'member' ? '' : role, words].filter(Boolean).join(', ');
+    entry.children[1].textContent = [ROLE_WORDS[role], words].filter(Boolean).join(', ');
     const [own, other] = [ROLES.indexOf(this.#room.role), ROLES.indexOf(role)];
     const acts = user === this.#client.user || other > own ? [] : Object.keys(ACTS).filter(act => act !== role && own >= (ROLES.includes(act) ? 3 : 2));
     if (entry.dataset.acts === acts.join()) return; // Somebody may be about to press one.
@@ -122,10 +147,10 @@ export class About {
 
   #menuOf(user, acts) {
     const [menu, opener] = [element('details'), element('summary', '⋯')];
-    opener.ariaLabel = `What to do with ${user}`;
+    opener.ariaLabel = t('What to do with {name}', { name: nameOf(user) });
     const { key } = this.#room; // Another one may be shown by the time of the answer.
     menu.append(opener, ...acts.map(act => button(ACTS[act], async () => {
-      if (['remove', 'ban'].includes(act) && !await sure(`${ACTS[act]} ${user}?`, ACTS[act])) return;
+      if (['remove', 'ban'].includes(act) && !await sure(act === 'ban' ? t('Ban {name}?', { name: nameOf(user) }) : t('Remove {name}?', { name: nameOf(user) }), ACTS[act])) return;
       await this.#client.do(key, act, { whom: user });
     })));
     return menu;

@@ -1,5 +1,6 @@
 // Files on the chat page: those that go with the next message, and those that messages carry.
 
+import { explain, t } from './language.js';
 import { $, apart, attempt, button, element, notice } from './page.js';
 
 const FILES_MAX = 10;
@@ -60,7 +61,7 @@ export class Files {
     if (!room) return;
     notice('');
     const places = FILES_MAX - this.#of(room).length;
-    if (files.length > places) notice(`A message carries ${FILES_MAX} files at most.`);
+    if (files.length > places) notice(t('A message carries {count} files at most.', { count: FILES_MAX }));
     this.#set(room, [...this.#of(room), ...[...files].slice(0, places).map(file => this.#send(room, file))]);
     $('text').focus();
   }
@@ -71,7 +72,7 @@ export class Files {
     chosen.sent = this.#client.attach(room.key, file, { signal: stop.signal });
     chosen.sent.then(() => { chosen.isSent = true; }, error => {
       chosen.failed = true;
-      if (!stop.signal.aborted) notice(`${file.name}: ${error.message}`);
+      if (!stop.signal.aborted) notice(`${file.name}: ${explain(error)}`);
       this.#chosen.set(room.key, this.#of(room).filter(f => f !== chosen));
     }).then(() => this.#show());
     return chosen;
@@ -88,8 +89,8 @@ export class Files {
         this.#set(this.#room, this.#of(this.#room).filter(f => f !== file));
         $('text').focus();
       });
-      drop.ariaLabel = `Do not send ${file.name}`;
-      line.append(apart(file.name), element('span', ` ${sizeOf(file.bytes)}${file.isSent ? '' : ', sending…'} `, 'note'), drop);
+      drop.ariaLabel = t('Do not send {name}', { name: file.name });
+      line.append(apart(file.name), element('span', ` ${sizeOf(file.bytes)}${file.isSent ? '' : `, ${t('sending…')}`} `, 'note'), drop);
       return line;
     }));
     if (isAtEnd) list.scrollTop = list.scrollHeight; // It has less room now.

@@ -1,7 +1,9 @@
 // The list of rooms on the chat page. Changed in place: what somebody presses or has the focus stays where it is.
 
 import { byArrows } from './chat-keys.js';
+import { t } from './language.js';
 import { apart, button, element } from './page.js';
+import { folded } from './rooms/mentions.js';
 
 export class RoomList {
   #list;
@@ -39,8 +41,8 @@ export class RoomList {
   /** Shows only rooms that are called so, and marks the one that is meant. Gives its key, or null. */
   find(text) {
     this.#wanted = text;
-    const words = text.trim().toLowerCase();
-    const labels = [...this.#entries].map(([key, entry]) => ({ key, entry, label: entry.querySelector('bdi').textContent.toLowerCase() }));
+    const words = folded(text);
+    const labels = [...this.#entries].map(([key, entry]) => ({ key, entry, label: folded(entry.querySelector('bdi').textContent) }));
     for (const { entry, label } of labels) entry.hidden = !label.includes(words);
     const found = words ? labels.find(({ label }) => label === words) ?? labels.find(({ entry }) => entry === this.#list.querySelector('li:not([hidden])')) : null;
     for (const { entry } of labels) entry.classList.toggle('meant', entry === found?.entry);
@@ -56,14 +58,17 @@ export class RoomList {
 
   #make(room) {
     const [entry, choice] = [element('li'), button('', () => this.#choose(room.key))];
-    choice.append(apart(''), element('span', '', 'mark'));
+    choice.append(apart(''), element('span', '', 'mentions'), element('span', '', 'mark'));
     entry.append(choice);
     this.#entries.set(room.key, entry);
     return entry;
   }
 
   #fill({ firstChild: choice }, room, current, people) {
-    const [label, mark] = choice.children;
+    const [label, mentions, mark] = choice.children;
+    mentions.hidden = room.mentions === 0;
+    mentions.textContent = `@${room.mentions}`;
+    mentions.title = t('{count} mention|{count} mentions', { count: room.mentions });
     label.textContent = room.label;
     const { show, words } = room.kind === 'direct' ? people.of(room.name) : { show: '', words: '' };
     choice.title = [room.label, words].filter(Boolean).join(': ');
@@ -71,6 +76,6 @@ export class RoomList {
     choice.classList.toggle('unread', room.unread > 0);
     choice.ariaCurrent = String(room === current);
     mark.hidden = !room.isInvited && room.unread === 0;
-    mark.textContent = room.isInvited ? 'invited' : room.unread > 99 ? '99+' : room.unread;
+    mark.textContent = room.isInvited ? t('invited') : room.unread > 99 ? '99+' : room.unread;
   }
 }

@@ -2,7 +2,9 @@
 
 import { byArrows } from './chat-keys.js';
 import { dayOf, goesOn, isSameDay, partingLine, pendingLine } from './chat-lines.js';
+import { explain, t } from './language.js';
 import { apart, element, notice } from './page.js';
+import { named } from './shell/names.js';
 
 /** Whoever is so near to the end, in pixels, sees what comes. */
 const END = 60;
@@ -42,7 +44,7 @@ export class Messages {
     document.addEventListener('focusin', ({ target }) => {
       if (target.closest('dialog')) return; // One comes back from it.
       const isMeant = target.matches(':focus-visible') || matchMedia('(hover: none)').matches;
-      this.#choose(isMeant && list.contains(target) ? target.closest('li') : null);
+      this.#choose(isMeant && list.contains(target) ? target.closest('li[data-seq]') : null);
     });
     new ResizeObserver(() => { if (this.#isAtEnd) this.#toEnd(); }).observe(list);
   }
@@ -59,8 +61,10 @@ export class Messages {
   /** An item of the room is new, or reads otherwise now. */
   take(item) {
     const known = this.#line(item.seq);
+    const { items } = this.#room;
+    const root = items.findIndex(other => other.seq === item.reply);
+    if (root >= 0) this.#replace(items[root - 1], items[root]); // It counts its replies.
     if (known) {
-      const { items } = this.#room;
       for (const other of [item, ...items.filter(i => i.reply === item.seq)]) this.#replace(items[items.indexOf(other) - 1], other); // The others quote it.
       return;
     }
@@ -85,14 +89,15 @@ export class Messages {
     if (this.#isAtEnd || this.#room.pending.length > former.length) this.#toEnd(); // Whoever says something wants to see it.
   }
 
-  /** Goes to a message. */
+  /** Goes to a message. False if it is not there. */
   reveal(seq) {
     const line = this.#line(seq);
-    if (!line) return;
+    if (!line) return false;
     this.#parts.list.querySelector('.found')?.classList.remove('found');
     line.classList.add('found');
     line.scrollIntoView({ block: 'center' });
     line.focus({ preventScroll: true });
+    return true;
   }
 
   /** Shows what one can do with a message. */
@@ -102,7 +107,7 @@ export class Messages {
   }
 
   #draw() {
-    const focused = document.activeElement.closest?.('#messages li')?.dataset.seq;
+    const focused = document.activeElement.closest?.('#messages > li')?.dataset.seq;
     const { items } = this.#room;
     this.#firstNew = items.find(item => item.seq > this.#newFrom && item.kind === 'message' && item.user !== this.#me)?.seq;
     this.#parts.list.replaceChildren(...items.flatMap((item, i) => this.#linesOf(items[i - 1], item)));
@@ -114,7 +119,7 @@ export class Messages {
   #linesOf(before, item) {
     const lines = [];
     if (!before || !isSameDay(before.at, item.at)) lines.push(dayOf(item.at));
-    if (item.seq === this.#firstNew) lines.push(partingLine('New', 'day new'));
+    if (item.seq === this.#firstNew) lines.push(partingLine(t('New'), 'day new'));
     return [...lines, this.#lineFor(lines.length > 0 ? null : before, item)];
   }
 
@@ -144,7 +149,7 @@ export class Messages {
     try {
       await this.#earlier(room);
     } catch (error) {
-      notice(error.message);
+      notice(explain(error));
       return;
     } finally {
       if (this.#reading === room) this.#reading = null;
@@ -160,7 +165,7 @@ export class Messages {
   #say({ user, text }) {
     const { heard } = this.#parts;
     const line = element('p');
-    line.append(apart(user || 'System'), ': ', apart(text));
+    line.append(named(user), ': ', apart(text));
     heard.append(line);
     if (heard.childElementCount > HEARD_MAX) heard.firstElementChild.remove();
   }

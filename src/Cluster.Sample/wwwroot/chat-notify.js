@@ -1,7 +1,9 @@
 // Notifications of the desktop for what somebody says to whoever uses the chat page.
 
 import { isFor } from './chat-lines.js';
+import { t } from './language.js';
 import { $ } from './page.js';
+import { nameOf } from './shell/names.js';
 
 const isThere = 'Notification' in window;
 
@@ -15,7 +17,7 @@ export function notify(room, item, me) {
   if (!document.hidden || $('status').value === 'doNotDisturb') return;
   if (!isThere || Notification.permission !== 'granted' || (room.kind !== 'direct' && !isFor(item.text, me))) return;
   try {
-    new Notification(`${item.user || 'System'} in ${room.label}`, { body: item.text, tag: room.key });
+    new Notification(t('{name} in {room}', { name: nameOf(item.user), room: room.label }), { body: item.text, tag: room.key });
   } catch {
     // Some phones let only installed pages do that.
   }

@@ -1,9 +1,10 @@
 // How people are, as the cluster tells the chat page.
 
 import { isSameDay } from './chat-lines.js';
+import { locale, t } from './language.js';
 
 const WATCHED_MAX = 1000;
-const WORDS = { available: 'available', away: 'away', busy: 'busy', doNotDisturb: 'not to be disturbed' };
+const WORDS = { available: t('available'), away: t('away'), busy: t('busy'), doNotDisturb: t('not to be disturbed') };
 
 export class People {
   #client;
@@ -36,6 +37,6 @@ export class People {
     if (online === undefined) return { show: 'gone', words: '' };
     if (online) return { show, words: [WORDS[show] ?? show, text].filter(Boolean).join(' – ') };
     const when = new Date(seen ?? 0);
-    return { show: 'gone', words: seen ? `last here ${isSameDay(seen, Date.now()) ? when.toLocaleTimeString([], { timeStyle: 'short' }) : when.toLocaleDateString()}` : 'not seen here yet' };
+    return { show: 'gone', words: seen ? t('last here {time}', { time: isSameDay(seen, Date.now()) ? when.toLocaleTimeString(locale, { timeStyle: 'short' }) : when.toLocaleDateString(locale) }) : t('not seen here yet') };
   }
 }

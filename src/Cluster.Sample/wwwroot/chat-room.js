@@ -1,6 +1,8 @@
 // One room as the chat page knows it: its messages as they read now, and what is unread. Knows no page and no client.
 
 import { addressOf } from './actor-cluster-client.js';
+import { t } from './language.js';
+import { nameOf } from './shell/names.js';
 
 const ITEMS_MAX = 1000;
 const CHANGES = ['edited', 'deleted', 'reacted'];
@@ -9,7 +11,7 @@ export class Room {
   constructor(key) {
     const { kind, name } = addressOf(key);
     Object.assign(this, { key, kind, name, title: '', role: 'member', isInvited: false, at: 0 });
-    Object.assign(this, { head: 0, read: 0, unread: 0, members: null, countedTo: 0, isFollowed: false, isCounted: false });
+    Object.assign(this, { head: 0, read: 0, unread: 0, mentions: 0, members: null, countedTo: 0, isFollowed: false, isCounted: false });
     /** Items in order, without changes, which are taken into their messages; null before they were asked for. */
     this.items = null;
     /** The earliest that was read, visible or not; 1: nothing is before it. */
@@ -24,16 +26,19 @@ export class Room {
   /** What the room is about, as far as it was read. */
   get topic() { return this.items?.findLast(item => item.act === 'topic' || item.kind === 'created')?.text ?? ''; }
 
-  get label() { return this.title || (this.kind === 'private' ? 'Private room' : this.name); }
+  get label() { return this.title || (this.kind === 'private' ? t('Private room') : this.kind === 'direct' ? nameOf(this.name) : this.name); }
+
+  /** Replies follow their message, so all are here if it is. */
+  repliesTo(seq) { return this.items?.filter(item => item.reply === seq && !item.deleted).length ?? 0; }
 
   /** An entry of the list of one's own rooms. What is streamed is known better here, but for what was left out. */
-  list({ title, role, invited, at, head, read, unread }) {
+  list({ title, role, invited, at, head, read, unread, mentions = 0 }) {
     Object.assign(this, { title: title ?? '', role: role ?? 'member', isInvited: invited === true, at: Math.max(this.at, at ?? 0) });
     if (this.isCounted) {
-      if (read > this.read) Object.assign(this, { read, unread: Math.min(this.unread, unread + Math.max(0, this.head - head)) }); // On another device.
+      if (read > this.read) Object.assign(this, { read, mentions: Math.min(this.mentions, mentions), unread: Math.min(this.unread, unread + Math.max(0, this.head - head)) }); // On another device.
       return;
     }
-    Object.assign(this, { head: Math.max(this.head, head ?? 0), read: read ?? 0, unread: unread ?? 0, isCounted: true });
+    Object.assign(this, { head: Math.max(this.head, head ?? 0), read: read ?? 0, unread: unread ?? 0, mentions, isCounted: true });
   }
 
   get isWhole() { return this.from <= 1; }

@@ -5,6 +5,7 @@ import { Room } from './chat-room.js';
 
 const PAGE = 50;
 const PAGE_MAX = 500;
+const ROOMS_MAX = 5000;
 const ROLES = ['guest', 'member', 'moderator', 'owner'];
 const TYPING_SHOWN_MS = 7000;
 const formOf = key => key.normalize('NFC').replace(/(?![\u200c\u200d])\p{Cf}/gu, '').replace(/[^\S\n]+/gu, ' ').trim();
@@ -26,10 +27,14 @@ export class Rooms {
     this.onNews = () => {};
     /** (room): all of it is to be shown anew. */
     this.onRoom = () => {};
-    /** (room, message): it is none of one's own any more. */
+    /** (room, message, code): it is none of one's own any more. */
     this.onEnded = () => {};
     /** (room): somebody writes there. */
     this.onTyping = () => {};
+    /** (room, item): any item of a stream, also a change of a message that is not here. */
+    this.onStreamed = () => {};
+    /** (text): whether it mentions the user. */
+    this.mentionsMe = () => false;
     client.onItems = (key, items) => {
       const room = this.all.get(key);
       if (room) for (const item of items) this.#take(room, item);
@@ -44,7 +49,7 @@ export class Rooms {
     client.onRoomEnded = (key, code, message) => {
       const room = this.all.get(key);
       this.all.delete(key);
-      if (room) this.onEnded(room, message);
+      if (room) this.onEnded(room, message, code);
       this.onList();
       this.refresh().catch(() => {});
     };
@@ -69,7 +74,13 @@ export class Rooms {
   }
 
   async #ask() {
-    const { rooms } = await this.#client.rooms();
+    const rooms = [];
+    let after;
+    do {
+      const page = await this.#client.rooms({ after });
+      rooms.push(...page.rooms);
+      after = page.after;
+    } while (after && rooms.length < ROOMS_MAX);
     const own = rooms.filter(entry => addressOf(entry.room).kind !== 'conference');
     for (const key of this.all.keys()) if (!own.some(entry => entry.room === key) && !this.all.get(key).isJoining) this.all.delete(key);
     for (const entry of own) {
@@ -128,7 +139,7 @@ export class Rooms {
 
   /** Somebody has seen it to its end. */
   markRead(room) {
-    room.unread = 0;
+    room.unread = room.mentions = 0;
     if (room.read >= room.head) return;
     room.read = room.head;
     this.#client.read(room.key, room.head).catch(() => {}); // The next one says it too.
@@ -158,6 +169,8 @@ export class Rooms {
     const [isNew, isOwn] = [item.kind === 'message' && item.seq > room.head, item.user === this.#client.user];
     const shown = room.take(item);
     if (isNew && !isOwn) room.unread++;
+    if (isNew && !isOwn && this.mentionsMe(item.text)) room.mentions++;
+    this.onStreamed(room, item);
     if (isNew && isOwn) room.acknowledge(item.text);
     if (item.kind === 'did' && item.whom === this.#client.user && ROLES.includes(item.act)) room.role = item.act;
     if (shown) this.onItem(room, shown);

@@ -1,9 +1,13 @@
 // Finds messages in all rooms of whoever uses the chat page.
 
 import { byArrows } from './chat-keys.js';
-import { apart, attempt, button, element, timeOf } from './page.js';
+import { locale, t } from './language.js';
+import { $, apart, attempt, button, element, timeOf } from './page.js';
+import { isComposing } from './shell/controls.js';
+import { named } from './shell/names.js';
 
 const FOUND_MAX = 50;
+const LISTED_MAX = 1000;
 const BEFORE = 30;
 const SHOWN = 120;
 
@@ -12,34 +16,44 @@ export class Search {
   #parts;
   #stop;
   #turn = 0;
+  #next = null;
 
-  /** parts: {form, input, facts, list, rooms}: what is found takes the place of the rooms. labelOf(key): what a room is called; choose(room, item): one was pressed. */
-  constructor(client, parts, { labelOf, choose }) {
+  /** parts: {form, input, facts, list, rooms}: what is found takes the place of the rooms. labelOf(key): what a room is called; choose(room, item): one was pressed; roomNow(): the key of the open room. */
+  constructor(client, parts, { labelOf, choose, roomNow }) {
     [this.#client, this.#parts] = [client, parts];
     this.#stop = byArrows(parts.list, 'button', parts.input);
-    parts.form.addEventListener('submit', event => {
+    const begin = event => {
       event.preventDefault();
-      attempt(() => this.#find(labelOf, choose));
-    });
+      const day = (id, time) => ($(id).value ? new Date(`${$(id).value}T${time}`) : undefined);
+      const filters = { room: $('here').checked ? roomNow() : undefined, author: $('author').value.trim() || undefined, since: day('since', '00:00'), until: day('until', '23:59:59.999') };
+      attempt(() => this.#find(parts.input.value.trim(), filters, labelOf, choose));
+    };
+    parts.form.addEventListener('submit', begin);
+    $('filters').addEventListener('change', begin);
+    $('more-found').addEventListener('click', () => attempt(() => this.#next?.()));
     parts.input.addEventListener('input', () => { if (!parts.input.value) this.end(); });
     for (const part of [parts.input, parts.list]) part.addEventListener('keydown', event => {
-      if (event.key !== 'Escape') return;
+      if (event.key !== 'Escape' || isComposing(event)) return;
       this.end();
       parts.input.focus();
     });
   }
 
-  async #find(labelOf, choose) {
+  async #find(text, filters, labelOf, choose) {
     const turn = ++this.#turn;
-    const text = this.#parts.input.value.trim();
     if (!text) return;
-    const { found, before, partial } = await this.#client.search(text, { limit: FOUND_MAX });
+    const { found, before, partial } = await this.#client.search(text, { ...filters, limit: FOUND_MAX });
     if (turn !== this.#turn) return;
+    const { list, facts } = this.#parts;
     this.#show(true);
-    this.#parts.list.replaceChildren(...found.map(({ room, item }) => entryOf(labelOf(room), item, text, () => choose(room, item))));
+    if (!filters.before) list.replaceChildren();
+    list.append(...found.map(({ room, item }) => entryOf(labelOf(room), item, text, () => choose(room, item))));
     this.#stop();
-    this.#parts.facts.textContent = found.length === 0 ? 'Nothing was found.' : found.length === FOUND_MAX ? `The newest ${FOUND_MAX} messages` : `${found.length} ${found.length === 1 ? 'message' : 'messages'}`;
-    if (partial || (before && found.length < FOUND_MAX)) this.#parts.facts.append(' (Older messages were not searched.)');
+    const count = list.childElementCount;
+    this.#next = () => this.#find(text, { ...filters, before }, labelOf, choose);
+    $('more-found').hidden = !before || count >= LISTED_MAX;
+    facts.textContent = count === 0 ? t('Nothing was found.') : t('{count} message|{count} messages', { count });
+    if (partial) facts.append(` ${t('(Older messages were not searched.)')}`);
   }
 
   /** The rooms are shown again. */
@@ -52,14 +66,17 @@ export class Search {
   #show(isFound) {
     [this.#parts.list.hidden, this.#parts.rooms.hidden] = [!isFound, isFound];
     this.#parts.facts.textContent = '';
+    $('filters').hidden = !isFound;
+    $('more-found').hidden = true;
+    if (!isFound) this.#parts.form.reset();
   }
 }
 
 function entryOf(label, item, words, choose) {
   const [entry, choice, where] = [element('li'), button('', choose), element('span', '', 'note')];
   const when = timeOf(item.at);
-  when.textContent = new Date(item.at).toLocaleDateString();
-  where.append(apart(label), ' · ', apart(item.user || 'System'), ' · ', when);
+  when.textContent = new Date(item.at).toLocaleDateString(locale);
+  where.append(apart(label), ' · ', named(item.user), ' · ', when);
   choice.append(where, partOf(item.text, words));
   entry.append(choice);
   return entry;

@@ -1,5 +1,6 @@
 // How the others see whoever uses the chat page, and what he says of himself.
 
+import { t } from './language.js';
 import { $, attempt } from './page.js';
 
 /** So long after a connection it may take until the cluster has noticed it. */
@@ -39,6 +40,6 @@ export class OwnStatus {
     if (document.activeElement !== $('doing')) $('doing').value = said.text;
     $('own').textContent = option.textContent;
     $('own').className = said.show;
-    $('own').ariaLabel = `Your status: ${option.textContent}`;
+    $('own').ariaLabel = t('Your status: {status}', { status: option.textContent });
   }
 }

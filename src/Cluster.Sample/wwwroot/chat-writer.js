@@ -1,7 +1,10 @@
 // Where one writes on the chat page: new messages, answers and edits, and a draft for each room.
 
 import { Files } from './chat-files.js';
-import { $, apart, attempt } from './page.js';
+import { t, tNodes } from './language.js';
+import { $, attempt } from './page.js';
+import { isComposing } from './shell/controls.js';
+import { named } from './shell/names.js';
 
 const TYPING_EVERY_MS = 5000;
 
@@ -24,7 +27,8 @@ export class Writer {
       this.#send();
     });
     text.addEventListener('keydown', event => {
-      if (event.key === 'Enter' && !event.shiftKey && !event.isComposing) {
+      if (isComposing(event)) return;
+      if (event.key === 'Enter' && !event.shiftKey) {
         event.preventDefault();
         this.#send();
       } else if (event.key === 'Escape' && this.#context) this.#begin(null);
@@ -104,7 +108,7 @@ export class Writer {
     if (next?.edit) $('text').value = next.edit.text;
     else if (wasEdit && this.#room) $('text').value = this.#draft(this.#room);
     if (!next) return;
-    $('context').firstElementChild.replaceChildren(...(next.edit ? ['You edit a message.'] : ['Reply to ', apart(next.answer.user || 'System')]));
+    $('context').firstElementChild.replaceChildren(...(next.edit ? [t('You edit a message.')] : tNodes('Reply to {name}', { name: named(next.answer.user) })));
     this.#grow();
     $('text').focus();
   }

@@ -1,6 +1,6 @@
 // The sample's chat page: which room is looked at, and how its parts hear of each other.
 
-import { directRoom, privateRoom } from './actor-cluster-client.js';
+import { addressOf, directRoom } from './actor-cluster-client.js';
 import { About } from './chat-about.js';
 import { lineOf } from './chat-lines.js';
 import { RoomList } from './chat-list.js';
@@ -11,7 +11,18 @@ import { Rooms } from './chat-rooms.js';
 import { Search } from './chat-search.js';
 import { OwnStatus } from './chat-self.js';
 import { Writer } from './chat-writer.js';
+import { explain, t, tNodes } from './language.js';
 import { $, apart, attempt, connect, notice, sure } from './page.js';
+import { fragmentOf, placeOf } from './rooms/address.js';
+import { startCall } from './rooms/calls.js';
+import { Directory } from './rooms/directory.js';
+import { Finder } from './rooms/finder.js';
+import { mentionable } from './rooms/mentionable.js';
+import { isFor } from './rooms/message-text.js';
+import { Thread } from './rooms/thread.js';
+import { Completion } from './shell/completion.js';
+import { copyLink } from './shell/controls.js';
+import { nameOf, named, names } from './shell/names.js';
 
 /** There a keyboard would come up with the focus, over half of the page. */
 const isTouched = matchMedia('(hover: none)').matches;
@@ -25,24 +36,22 @@ let messages;
 let writer;
 let own;
 let search;
+let finder;
+let directory;
+let thread;
 let current = null;
 let choices = 0;
 let typingShown = 0;
 
-$('room-name').addEventListener('input', findRoom);
-$('room-name').addEventListener('keydown', event => {
-  if (event.key === 'Escape') endFinding();
-  if (event.key !== 'Enter' || event.isComposing) return;
-  const key = list.find($('room-name').value);
-  if (!key) return; // The form makes one.
-  event.preventDefault();
-  attempt(() => go(key));
+$('browse').addEventListener('click', () => {
+  show(null);
+  $('chat').dataset.view = 'room';
 });
-$('open').addEventListener('submit', event => {
-  event.preventDefault();
-  const [name, way] = [$('room-name').value.trim(), event.submitter?.value ?? 'room'];
-  if (name) attempt(() => choose(async () => way === 'private' ? rooms.create(privateRoom(crypto.randomUUID()), name) : rooms.open(way === 'direct' ? directRoom((await client.users([name])).profiles[0]?.user ?? name) : name)));
-});
+$('home-back').addEventListener('click', () => { $('chat').dataset.view = 'rooms'; });
+$('call').addEventListener('click', () => attempt(() => startCall(client, current.key, current.kind === 'direct' ? `${nameOf(client.user)}, ${current.label}` : current.label)));
+$('room-link').addEventListener('click', () => copyLink(linkTo(current.key)));
+$('more').addEventListener('click', () => thread.close());
+addEventListener('hashchange', () => { if (rooms) attempt(follow); });
 $('back').addEventListener('click', () => {
   $('chat').dataset.view = 'rooms';
   document.querySelector('#rooms [aria-current="true"]')?.focus();
@@ -59,17 +68,22 @@ document.addEventListener('keydown', event => {
 });
 addEventListener('beforeunload', event => { if ([...rooms?.all.values() ?? []].some(room => room.pending.length > 0)) event.preventDefault(); });
 
-function findRoom() {
-  const name = $('room-name').value.trim();
-  if (name) search.end();
-  list.find(name);
-  $('ways').hidden = !name;
-  for (const part of document.querySelectorAll('#ways bdi')) part.textContent = name;
-}
+const linkTo = (key, seq) => new URL(fragmentOf(key, client.user, seq), new URL('.', location)).href;
 
-function endFinding() {
-  $('room-name').value = '';
-  findRoom();
+/** Goes where the address says. A link alone makes nobody a member: the user is asked. */
+async function follow() {
+  const place = placeOf(location.hash, client.user);
+  const { kind, name } = addressOf(place?.key ?? '');
+  const isOwn = rooms.all.has(place?.key);
+  const question = kind === 'direct' ? t('Talk to {name}?', { name: nameOf(name) }) : t('Join the room {name}?', { name });
+  if (!place || (!isOwn && kind !== 'private' && !await sure(question, t('Join')))) return show(null);
+  try {
+    if (place.seq && !rooms.all.get(place.key)?.isInvited) await showFound(place.key, place);
+    else await go(place.key);
+  } catch (error) {
+    show(null);
+    throw error;
+  }
 }
 
 /** To a room of the list: who is only invited is asked first. */
@@ -92,7 +106,11 @@ function show(room) {
   $('chat').dataset.view = room ? 'room' : 'rooms';
   const part = !room ? 'none' : room.isInvited ? 'invitation' : 'room';
   for (const id of ['none', 'invitation', 'room']) $(id).hidden = id !== part;
-  endFinding();
+  const place = placeOf(location.hash, client.user);
+  if (place?.key !== room?.key) history.pushState(null, '', room ? fragmentOf(room.key, client.user) : location.pathname + location.search);
+  if (!room) directory.show();
+  finder.clear();
+  thread.close();
   about.show(part === 'room' ? room : null);
   writer.open(part === 'room' ? room : null);
   if (part === 'invitation') {
@@ -108,7 +126,7 @@ function show(room) {
 }
 
 async function leave(room) {
-  if (room.kind === 'private' && !room.isInvited && !await sure(`Leave ${room.label}? You can come back only when somebody invites you.`, 'Leave')) return;
+  if (room.kind === 'private' && !room.isInvited && !await sure(t('Leave {room}? You can come back only when somebody invites you.', { room: room.label }), t('Leave'))) return;
   await rooms.leave(room);
   if (room === current) show(null);
 }
@@ -119,12 +137,18 @@ function lineFor(item) {
     me: client.user,
     role,
     find: seq => rooms.all.get(key)?.find(seq) ?? null,
+    replies: rooms.all.get(key)?.repliesTo(item.seq) ?? 0,
     deeds: {
+      thread: message => {
+        about.close();
+        return thread.open(key, message);
+      },
+      link: ({ seq }) => copyLink(linkTo(key, seq)),
       react: ({ seq }, emoji, off) => client.react(key, seq, emoji, { off }),
       answer: message => writer.answer(message),
       edit: message => writer.edit(message),
       show: seq => showFound(key, { seq }),
-      remove: async ({ seq }) => { if (await sure('Delete this message for everybody?', 'Delete')) await client.delete(key, seq); },
+      remove: async ({ seq }) => { if (await sure(t('Delete this message for everybody?'), t('Delete'))) await client.delete(key, seq); },
       addressOf: ({ id }) => client.file(key, id),
     },
   });
@@ -143,7 +167,9 @@ function showTyping() {
   if (!current) return;
   for (const [user, until] of current.typing) if (until <= Date.now()) current.typing.delete(user);
   const users = [...current.typing.keys()];
-  $('typing').replaceChildren(...users.slice(0, 3).flatMap((user, i) => [i > 0 ? ', ' : '', apart(user)]), users.length > 0 ? (users.length > 1 ? ' write…' : ' writes…') : '');
+  const who = document.createElement('span');
+  who.append(...users.slice(0, 3).flatMap((user, i) => [i > 0 ? ', ' : '', named(user)]));
+  $('typing').replaceChildren(...users.length > 0 ? tNodes('{names} is writing…|{names} are writing…', { names: who, count: users.length }) : []);
   if (users.length > 0) typingShown = setTimeout(showTyping, 1000);
 }
 
@@ -151,7 +177,7 @@ function showList() {
   list.show(rooms.list, current, people);
   watch();
   const unread = rooms.list.filter(room => room.unread > 0 || room.isInvited).length;
-  document.title = `${unread > 0 ? `(${unread}) ` : ''}${current ? `${current.label} – ` : ''}ActorCluster chat`;
+  document.title = `${unread > 0 ? `(${unread}) ` : ''}${current ? `${current.label} – ` : ''}ActorCluster`;
   if (current && rooms.all.get(current.key) !== current) show(null);
   else if (current && !current.isInvited && !$('invitation').hidden) attempt(() => choose(() => current)); // Accepted on another device.
 }
@@ -176,7 +202,7 @@ function look() {
 
 async function showFound(key, { seq }) {
   await choose(() => rooms.open(key, seq));
-  if (current?.key === key) messages.reveal(seq);
+  if (current?.key === key && !messages.reveal(seq)) notice(t('There is no such message, or it was deleted.'));
 }
 
 async function start() {
@@ -191,14 +217,34 @@ async function start() {
   list = new RoomList($('rooms'), $('room-name'), go);
   about = new About(client, people, { talk: user => choose(() => rooms.open(directRoom(user))), leave });
   messages = new Messages({ list: $('messages'), newest: $('newest'), heard: $('heard') }, { me: client.user, lineOf: lineFor, earlier: room => rooms.earlier(room) });
+  for (const id of ['text', 'thread-text']) new Completion($(id), mentionable(client, () => current.key));
+  new Completion($('whom'), async text => (await client.searchUsers(text)).profiles);
+  new Completion($('author'), async text => (await client.searchUsers(text)).profiles);
+  thread = new Thread(client);
+  directory = new Directory(client, go);
+  finder = new Finder(client, {
+    filter: text => {
+      if (text) search.end();
+      return list.find(text);
+    },
+    isOwn: key => rooms.all.has(key),
+    open: go,
+    create: (key, title) => choose(() => rooms.create(key, title)),
+  });
+  names.addEventListener('change', () => {
+    showList();
+    about.draw();
+  });
+  rooms.mentionsMe = text => isFor(text, client.user);
+  rooms.onStreamed = (room, item) => thread.take(room.key, item);
   writer = new Writer(client, room => { if (room === current) messages.showPending(); });
   own = new OwnStatus(client);
-  search = new Search(client, { form: $('search'), input: $('wanted'), facts: $('found-facts'), list: $('found'), rooms: $('rooms') }, { labelOf: key => rooms.all.get(key)?.label ?? key, choose: showFound });
+  search = new Search(client, { form: $('search'), input: $('wanted'), facts: $('found-facts'), list: $('found'), rooms: $('rooms') }, { labelOf: key => rooms.all.get(key)?.label ?? key, choose: showFound, roomNow: () => current?.key });
   people.onChange = showPeople;
   about.onMembers = () => watch();
   rooms.onList = showList;
   rooms.onItem = showItem;
-  rooms.onEnded = (room, message) => { if (room === current) notice(`${room.label}: ${message}`); };
+  rooms.onEnded = (room, message, code) => { if (room === current) notice(`${room.label}: ${explain({ code, message })}`); };
   rooms.onTyping = room => { if (room === current) showTyping(); };
   rooms.onNews = (room, item) => notify(room, item, client.user);
   rooms.onRoom = async room => {
@@ -206,11 +252,11 @@ async function start() {
     if (room.items === null) await rooms.earlier(room);
     if (room === current) messages.show(room, room.unread > 0 ? room.read : Infinity);
   };
-  $('to-conferences').search = location.search;
-  $('account').hidden = new URLSearchParams(location.search).has('user');
   offerNotifications();
   if (!isTouched) $('room-name').focus();
   await rooms.refresh();
+  if (location.hash) await follow();
+  else if (!current) directory.show();
 }
 
 attempt(start);

@@ -1,8 +1,13 @@
 // What the sample's pages share. Text from others only ever goes into textContent.
 
 import { ClusterClient } from './actor-cluster-client.js';
+import { explain, locale, t, tNodes } from './language.js';
+import { signInAddress, whoIsHere } from './shell/header.js';
+import { learnNames, named } from './shell/names.js';
 
-const LOST = 'No connection, trying again…';
+const LOST = t('No connection, trying again…');
+const DONE_SHOWN_MS = 5000;
+let noticeTimer = 0;
 
 export const $ = id => document.getElementById(id);
 
@@ -30,12 +35,18 @@ export function button(label, act, className = '') {
 export function timeOf(at) {
   const [made, when] = [element('time'), new Date(at)];
   made.dateTime = when.toISOString();
-  made.title = when.toLocaleString();
-  made.textContent = when.toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' });
+  made.title = when.toLocaleString(locale);
+  made.textContent = when.toLocaleTimeString(locale, { hour: '2-digit', minute: '2-digit' });
   return made;
 }
 
-export function notice(message) { $('notice').textContent = message; }
+/** kind: 'done' for a confirmation, which goes by itself. */
+export function notice(message, kind = 'fault') {
+  clearTimeout(noticeTimer);
+  $('notice').dataset.kind = kind;
+  $('notice').textContent = message;
+  if (kind === 'done') noticeTimer = setTimeout(notice, DONE_SHOWN_MS, '');
+}
 
 /** Does something and shows why it was not done. */
 export async function attempt(act, onRefusal = () => {}) {
@@ -43,7 +54,7 @@ export async function attempt(act, onRefusal = () => {}) {
   try {
     return await act();
   } catch (error) {
-    notice(error.message);
+    notice(explain(error));
     onRefusal();
     return undefined;
   }
@@ -51,7 +62,7 @@ export async function attempt(act, onRefusal = () => {}) {
 
 /** Asks before something is done that cannot be undone. */
 export function sure(question, verb) {
-  const [dialog, form, yes, no] = [element('dialog'), element('form'), element('button', verb), element('button', 'Cancel')];
+  const [dialog, form, yes, no] = [element('dialog'), element('form'), element('button', verb, 'primary'), element('button', t('Cancel'))];
   form.method = 'dialog';
   yes.value = 'yes';
   form.append(no, yes);
@@ -74,16 +85,10 @@ export function append(list, ...lines) {
 
 /** A connected client of whoever uses the page. ?user= names him on the server's own machine; else he signs in, and null is given while the browser goes there. */
 export async function connect(options = {}, onConnected = () => {}) {
-  const named = new URLSearchParams(location.search).get('user');
-  if (!named) {
-    const answer = await fetch('account/me');
-    if (!answer.ok) throw new Error(await answer.text());
-    if ((await answer.json()).user === null) {
-      location.assign(`sign-in.html?return=${encodeURIComponent(location.pathname + location.search)}`);
-      return null;
-    }
-  }
-  const client = new ClusterClient({ hosts: [new URL('.', location).href], user: named, ...options });
+  const user = new URLSearchParams(location.search).get('user');
+  if (!options.accessToken && !await whoIsHere()) return null;
+  const client = new ClusterClient({ hosts: [new URL('.', location).href], user: options.accessToken ? null : user, ...options });
+  learnNames(client);
   client.onConnection = change => {
     showConnection(client, change);
     if (change.state === 'connected') onConnected(client);
@@ -95,13 +100,14 @@ export async function connect(options = {}, onConnected = () => {}) {
 function showConnection(client, change) {
   const status = $('connection');
   if (change.state !== 'frameRefused') status.dataset.state = change.state;
-  if (change.state === 'connected') status.replaceChildren(apart(client.user), ` on ${client.servers.find(server => server.name === client.node)?.description ?? client.node}`);
+  if (change.state === 'connected') status.replaceChildren(...tNodes('{user} on {server}', { user: named(client.user), server: client.servers.find(server => server.name === client.node)?.description ?? client.node }));
   else if (change.state === 'ended') {
     const isSignedOut = ['NoUser', 'OtherUser'].includes(change.code);
-    const again = element('a', isSignedOut ? 'sign in again' : 'load the page again');
-    again.href = isSignedOut ? `sign-in.html?return=${encodeURIComponent(location.pathname + location.search)}` : location.href;
-    status.replaceChildren(isSignedOut ? 'You are signed out: ' : 'The connection has ended: ', again);
-  } else if (change.state === 'frameRefused') notice(`${change.code}: ${change.message}`);
+    const again = element('a', isSignedOut ? t('You are signed out. Sign in again') : t('The connection has ended. Load the page again'));
+    again.href = isSignedOut ? signInAddress() : location.href;
+    if (!isSignedOut) again.addEventListener('click', () => location.reload()); // An address with a fragment would not be loaded.
+    status.replaceChildren(again);
+  } else if (change.state === 'frameRefused') notice(explain(change));
   else if (status.textContent !== LOST) status.textContent = LOST; // Said once: there may be many attempts.
   if (change.reason) status.title = change.reason;
 }

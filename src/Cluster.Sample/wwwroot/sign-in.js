@@ -1,19 +1,24 @@
 // The sign-in page. The server decides who may do what, and where to go on; this page asks it and shows its words.
 
+import { explain, t } from './language.js';
+import { showNavigation } from './shell/header.js';
+import { ask as askServer } from './shell/server.js';
+
 const $ = id => document.getElementById(id);
 const wanted = new URLSearchParams(location.search);
 const back = `?return=${encodeURIComponent(wanted.get('return') ?? '')}`;
 const PROBLEMS = {
-  accounts: 'The accounts cannot be reached now. Try again in a moment.',
-  provider: 'The other service did not sign you in. Try again; if it stays so, tell whoever runs this server.',
-  https: 'Sign-in needs HTTPS here. Open this page by https://. Behind a proxy, whoever runs this server sets SignIn:Proxy:From.',
+  accounts: t('The accounts cannot be reached now. Try again in a moment.'),
+  provider: t('The other service did not sign you in. Try again; if it stays so, tell whoever runs this server.'),
+  locked: t('This account is locked. Ask an admin.'),
+  https: t('Sign-in needs HTTPS here. Open this page by https://. Behind a proxy, whoever runs this server sets SignIn:Proxy:From.'),
 };
 
 /** What the form does: the route, and its words. */
 const MODES = {
-  'sign-in': { title: 'Sign in', send: 'Sign in', other: 'register', switch: 'I have no account yet' },
-  register: { title: 'Make an account', send: 'Make the account', other: 'sign-in', switch: 'I have an account' },
-  users: { title: 'Make an account for somebody', send: 'Make the account' },
+  'sign-in': { title: t('Sign in'), send: t('Sign in'), other: 'register', switch: t('I have no account yet') },
+  register: { title: t('Make an account'), send: t('Make the account'), other: 'sign-in', switch: t('I have an account') },
+  users: { title: t('Make an account for somebody'), send: t('Make the account') },
 };
 let mode = 'sign-in';
 let ways = [];
@@ -31,7 +36,7 @@ $('account').addEventListener('submit', async event => {
   }
   $('account').reset();
   $('name').focus();
-  notice(`${answer.user} can sign in now.`, 'done');
+  notice(t('{name} can sign in now.', { name: answer.user }), 'done');
 });
 
 $('switch').addEventListener('click', () => {
@@ -49,23 +54,13 @@ async function ask(what, order) {
   notice('');
   $('send').disabled = true;
   try {
-    const request = order && { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(order) };
-    const response = await fetch(`account/${what}${back}`, request);
-    if (response.ok) return await response.json();
-    notice(await reasonOf(response));
-  } catch {
-    notice('The server does not answer. Check the connection, then try again.');
+    return await askServer(what, order, { return: wanted.get('return') ?? '' });
+  } catch (error) {
+    notice(explain(error));
   } finally {
     $('send').disabled = false;
   }
   return null;
-}
-
-/** Why something was refused. The server's words come as JSON or as plain text; what a proxy before it sends may be a page. */
-async function reasonOf(response) {
-  const [type, text] = [response.headers.get('Content-Type') ?? '', await response.text()];
-  const reason = type.startsWith('application/json') ? JSON.parse(text).reason : type.startsWith('text/plain') ? text.trim() : '';
-  return reason || `The server refuses this with status ${response.status}. Try again in a moment.`;
 }
 
 function show(next) {
@@ -94,18 +89,19 @@ async function start() {
   if (!me) return;
   ways = me.ways;
   if (me.user !== null) {
-    $('user').textContent = me.user;
+    $('user').textContent = t('You are signed in as {name}.', { name: me.user });
+    showNavigation(me);
     $('go-on').href = me.return;
     $('signed-in').hidden = false;
     if (me.roles.includes('admin') && ways.includes('password')) show('users');
     return;
   }
   if (!window.isSecureContext) {
-    notice(`Sign-in needs HTTPS: over plain HTTP others could read the password, and browsers do not keep the cookie. Open https://${location.host} instead, or http://localhost on the server's own machine.`);
+    notice(t('Sign-in needs HTTPS: over plain HTTP others could read the password, and browsers do not keep the cookie. Open https://{host} instead, or http://localhost on the server itself.', { host: location.host }));
     return;
   }
   if (ways.includes('oidc')) {
-    $('provider').textContent = `Sign in with ${me.provider}`;
+    $('provider').textContent = t('Sign in with {provider}', { provider: me.provider });
     $('provider').href = `account/oidc${back}`;
     $('provider-part').hidden = false;
   }
@@ -113,7 +109,7 @@ async function start() {
     show('sign-in');
     $('name').focus();
   } else if (!ways.includes('oidc')) {
-    notice(ways.includes('proxy') ? 'This server is used through its proxy, which signs you in. Open its address.' : 'Nobody can sign in here: whoever runs this server has switched all ways off.');
+    notice(ways.includes('proxy') ? t('This server is used through its proxy, which signs you in. Open its address.') : t('Nobody can sign in here: whoever runs this server has switched all ways off.'));
   }
   if (wanted.has('problem')) notice(PROBLEMS[wanted.get('problem')] ?? PROBLEMS.provider);
 }

@@ -25,7 +25,10 @@ public sealed class AccountNameTests
     [InlineData("an\tn", "")]
     [InlineData("an\u00ADn", "")]
     [InlineData("ann@SSO", "")]
-    [InlineData("Ａｎｎ", "")] // Full width.
+    [InlineData("Ａｎｎ", "Ann")] // Full width.
+    [InlineData("山田\u3000太郎", "山田 太郎")]
+    [InlineData("ﾔﾏﾀﾞ", "ヤマダ")]
+    [InlineData("ann＠SSO", "")]
     [InlineData("\u3164", "")] // A letter that cannot be seen.
     [InlineData("-._", "")]
     [InlineData("a\u0300\u0316\u0317\u0318\u0319\u0320", "")]

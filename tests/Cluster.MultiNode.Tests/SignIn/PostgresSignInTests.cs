@@ -22,6 +22,7 @@ public sealed class PostgresSignInTests
             foreach (var server in servers) Assert.Equal("ann user", await browser.MeAsync(server));
             Assert.Equal(1L, database.Execute($"SELECT count(*) FROM {schema}.sample_account"));
             Assert.Single(servers.Select(server => server.Code).Distinct());
+            if (schema == "chat_2") await AccountManagementTests.ManageAsync(servers[0]);
             foreach (var server in servers) await server.DisposeAsync();
         }
     }

@@ -1,3 +1,4 @@
+using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 using ActorCluster.Users;
 
@@ -24,15 +25,29 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
 
     public override async Task<Result<IReadOnlyList<UserProfile>>> HandleAsync(RequestContext context)
     {
+        if (context.Caller.Guest is { } link) return await ForGuestAsync(context, link).ConfigureAwait(false);
         if (Text is not null)
         {
             var found = context.Users is null ? [] : await context.Users.SearchAsync(context.Caller, Text.Trim(), (int)Limit).ConfigureAwait(false);
             return Shown(found.Take((int)Limit));
         }
 
-        var described = context.Users is null ? [] : await context.Users.DescribeAsync(context.Caller, Ids).ConfigureAwait(false);
-        var profiles = described.IntersectBy(Ids, profile => profile.Id).ToList();
-        if (Ids.Except(profiles.Select(profile => profile.Id)).ToList() is not { Count: > 0 } others) return Shown(profiles);
+        return await DescribeAsync(context, Ids).ConfigureAwait(false);
+    }
+
+    /// <summary>A guest learns the names of those who are in the conference with them, and of nobody else.</summary>
+    private async Task<Result<IReadOnlyList<UserProfile>>> ForGuestAsync(RequestContext context, GuestLink link)
+    {
+        var standing = await context.Host.StandingAsync(ConferenceKey.Of(link.Conference), context.Caller.User, withState: true).ConfigureAwait(false);
+        var here = standing.Conference?.People.Where(person => person.Standing == PersonStanding.Here).Select(person => person.Name) ?? [];
+        return Ids.Intersect(here).ToList() is { Count: > 0 } ids ? await DescribeAsync(context, ids).ConfigureAwait(false) : Shown([]);
+    }
+
+    private static async Task<Result<IReadOnlyList<UserProfile>>> DescribeAsync(RequestContext context, IReadOnlyList<string> ids)
+    {
+        var described = context.Users is null ? [] : await context.Users.DescribeAsync(context.Caller, ids).ConfigureAwait(false);
+        var profiles = described.IntersectBy(ids, profile => profile.Id).ToList();
+        if (ids.Except(profiles.Select(profile => profile.Id)).ToList() is not { Count: > 0 } others) return Shown(profiles);
         if (await context.Host.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored) return Rejections.DatabaseUnavailable();
         return Shown(profiles.Concat(stored.Select(known => new UserProfile(known.User, known.Name))));
     }

@@ -72,6 +72,9 @@ internal sealed class JanusMediaServer : IMediaServer, IAsyncDisposable
     public Task<MediaOffer> SubscribeAsync(string room, string person, IReadOnlyCollection<MediaStream> streams, CancellationToken cancel = default) =>
         CallAsync(stop => Find(room, person).Receiver.SubscribeAsync(streams, stop), cancel);
 
+    public Task<int> ChooseSmallAsync(string room, string person, IReadOnlyCollection<string> senders, CancellationToken cancel = default) =>
+        CallAsync(stop => Find(room, person).Receiver.ChooseSmallAsync(senders, stop), cancel);
+
     public Task AnswerAsync(string room, string person, string answer, CancellationToken cancel = default) =>
         CallAsync(stop => Find(room, person).Receiver.AnswerAsync(answer, stop), cancel);
 

@@ -10,6 +10,9 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
 
     private bool _awaitsAnswer;
 
+    /// <summary>The sections that carry a small picture. Janus begins each with the large one.</summary>
+    private ImmutableHashSet<ReceivedSection> _small = [];
+
     /// <summary>What is sent to him while he has a connection.</summary>
     public ImmutableArray<ReceivedSection> Sections { get; private set; } = [];
 
@@ -19,6 +22,19 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
         var offer = new MediaOffer(null, IsNew: false, []);
         await InTurnAsync(async () => offer = await ChooseAsync(wanted, cancel).ConfigureAwait(false), cancel).ConfigureAwait(false);
         return offer;
+    }
+
+    /// <returns>How many sections carry a small picture now.</returns>
+    public async Task<int> ChooseSmallAsync(IReadOnlyCollection<string> senders, CancellationToken cancel)
+    {
+        await InTurnAsync(async () =>
+        {
+            var small = Sections.Where(section => senders.Contains(section.Stream.Person) && HasSizes(section.Stream)).ToImmutableHashSet();
+            var changed = small.SymmetricExcept(_small).Select(section => (section.Mid, small.Contains(section))).ToList();
+            if (Handle is { } handle && changed.Count > 0) await handle.AskAsync(VideoRoom.Resize(changed), cancel).ConfigureAwait(false);
+            _small = small;
+        }, cancel).ConfigureAwait(false);
+        return _small.Count;
     }
 
     public Task AnswerAsync(string answer, CancellationToken cancel)
@@ -41,6 +57,7 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
         {
             await EndAsync().ConfigureAwait(false);
             Sections = [];
+            _small = [];
             return Offer(null, isNew: false);
         }
 
@@ -61,9 +78,12 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
     private MediaOffer Take(JanusMessage told, string? sdp, bool isNew)
     {
         if (sdp is not null) Sections = ReceivedSection.ReadAll(told.Data);
+        _small = isNew ? [] : _small.Intersect(Sections);
         _awaitsAnswer = sdp is not null;
         return Offer(sdp, isNew);
     }
+
+    private bool HasSizes(MediaStream stream) => stream.Kind == MediaKind.Camera && Room.People.Find(stream.Person)?.Sender.IsSimulcast == true;
 
     private MediaOffer Offer(string? sdp, bool isNew) => new(sdp, isNew, [.. Sections.Select(s => new MediaSection(s.Mid, s.Stream))]);
 }

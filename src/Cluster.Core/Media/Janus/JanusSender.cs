@@ -11,6 +11,9 @@ internal sealed class JanusSender(JanusRoom room, string person, Candidates cand
     /// <summary>What Janus calls the newest connection; empty for none so far.</summary>
     public string Feed { get; private set; } = "";
 
+    /// <summary>The camera is sent in more than one size.</summary>
+    public bool IsSimulcast { get; private set; }
+
     /// <summary>The media section of what he sends; null where he does not, or has not begun to.</summary>
     public string? MidOf(MediaKind kind) => Handle is null ? null : _streams.FirstOrDefault(s => s.Kind == kind).Mid;
 
@@ -30,6 +33,7 @@ internal sealed class JanusSender(JanusRoom room, string person, Candidates cand
                 }, cancel).ConfigureAwait(false);
             answer = answered.NewSdp();
             _streams = streams;
+            IsSimulcast = answer.Contains("\na=simulcast:", StringComparison.Ordinal);
         }, cancel).ConfigureAwait(false);
         return answer;
     }

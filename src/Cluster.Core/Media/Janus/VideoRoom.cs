@@ -58,6 +58,12 @@ internal sealed class VideoRoom(string room, string secret)
         return body;
     }
 
+    /// <summary>Janus numbers up to three sizes from the smallest, and takes the next lower one while the wanted one does not arrive.</summary>
+    public static JsonObject Resize(IEnumerable<(string Mid, bool IsSmall)> sections) => Ask("configure", new()
+    {
+        ["streams"] = new JsonArray([.. sections.Select(section => new JsonObject { ["mid"] = section.Mid, ["substream"] = section.IsSmall ? 0 : 2 })]),
+    });
+
     public static JsonObject Start() => Ask("start", []);
 
     private static JsonArray Describe(IEnumerable<(string Mid, MediaKind Kind)> streams) =>

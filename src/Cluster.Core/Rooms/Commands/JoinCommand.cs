@@ -13,6 +13,9 @@ internal sealed record JoinCommand(string User) : RoomCommand(User)
     /// <summary>Tells a user's clients apart, because a conference admits one of them at a time; 0 for none.</summary>
     public ulong Device { get; init; }
 
+    /// <summary>The generation of the guest link by which the user has come; null for a user of the application.</summary>
+    public long? GuestLink { get; init; }
+
     public override uint Mark => MarkOf("join");
 
     public override CommandIntent? Intent => CommandIntent.Join;
@@ -41,8 +44,8 @@ internal sealed class JoinCodec : IRoomCodec
     {
         codecs.Command<JoinCommand>(
             1, "Join",
-            join => new() { Attended = join.IsAttended, Device = join.Device },
-            wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device });
+            join => new() { Attended = join.IsAttended, Device = join.Device, Of = join.GuestLink + 1 ?? 0 },
+            wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device, GuestLink = wire.Of > 0 ? wire.Of - 1 : null });
         codecs.Event<JoinedEvent>(
             "room.joined.v1",
             joined => new() { Attended = joined.IsAttended, Device = joined.Device, Admin = joined.IsAdmin },

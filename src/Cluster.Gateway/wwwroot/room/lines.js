@@ -2,6 +2,7 @@
 
 import { attachmentsOf } from './attachments.js';
 import { button, element, isolated } from './dom.js';
+import { urlsIn } from './links.js';
 
 /** @import { Item, Message } from '../actor-cluster-client.js' */
 /** @import { Draft, Outgoing } from './outbox.js' */
@@ -16,7 +17,6 @@ import { button, element, isolated } from './dom.js';
  */
 
 const EMOJIS = ['👍', '❤️', '😂', '🎉'];
-const LINKS = /https?:\/\/[^\s<>"]+[^\s<>".,;:!?)\]}']/g;
 const QUOTED_MAX = 100;
 const EVENTS = new Map(Object.entries({
   created: 'created the room', joined: 'joined', left: 'left', pinned: 'pinned a message', unpinned: 'unpinned a message',
@@ -122,7 +122,7 @@ function contentOf(item, { renderMessage }) {
 function textOf(text) {
   const node = isolated('', { part: 'text', class: 'text' });
   let from = 0;
-  for (const { 0: url, index } of text.matchAll(LINKS)) {
+  for (const { url, index } of urlsIn(text)) {
     node.append(text.slice(from, index), element('a', { href: url, target: '_blank', rel: 'noopener noreferrer' }, url));
     from = index + url.length;
   }

@@ -1,0 +1,83 @@
+using System.Data.Common;
+using ActorCluster.Search;
+
+namespace ActorCluster.Sample.SignIn;
+
+/// <summary>What accounts have besides their credentials: display names, locks and the admin role.</summary>
+/// <remarks>Each call throws <see cref="IOException"/> if the database does not answer.</remarks>
+internal sealed class AccountBook(SampleStore store, TimeProvider time)
+{
+    /// <summary>An account without a row has no display name and is not locked. <c>folded</c> is the display name as searches compare it.</summary>
+    public const string Table =
+        "CREATE TABLE IF NOT EXISTS sample_profile(name TEXT PRIMARY KEY, display_name TEXT NOT NULL, folded TEXT NOT NULL, is_locked INTEGER NOT NULL)";
+
+    private const int PageSize = 50;
+
+    private const string Select = """
+        SELECT a.name, coalesce(p.display_name, ''), a.is_admin, coalesce(p.is_locked, 0), CASE WHEN a.subject IS NULL THEN 1 ELSE 0 END
+        FROM sample_account a LEFT JOIN sample_profile p ON p.name = a.name
+        """;
+
+    /// <summary>The account of exactly this name.</summary>
+    public AccountView? Find(string name)
+    {
+        using var db = store.Open();
+        return db.Read(Row, $"{Select} WHERE a.name = @name", ("name", name)).SingleOrDefault();
+    }
+
+    /// <param name="text">A part of the name or display name; empty for all.</param>
+    /// <param name="after">The last name of the page before; empty for the first.</param>
+    public AccountPage List(string text, string after)
+    {
+        using var db = store.Open();
+        var (condition, values) = Matching(text);
+        var found = db.Read(
+            Row, $"{Select} WHERE a.name > @after AND {(text.Length == 0 ? "TRUE" : condition)} ORDER BY a.name LIMIT {PageSize + 1}",
+            [("after", after), .. values]);
+        return new([.. found.Take(PageSize)], found.Count > PageSize ? found[PageSize - 1].Name : null);
+    }
+
+    /// <summary>A condition on the account <c>a</c> and its profile <c>p</c>.</summary>
+    public (string Sql, (string Name, object Value)[] Values) Matching(string text)
+    {
+        var position = store.Address.Sql.Position;
+        return (
+            $"((@part <> '' AND {position}(a.skeleton, @part) > 0) OR {position}(p.folded, @folded) > 0)",
+            [("part", Skeleton.Of(text)), ("folded", TextFold.Of(text))]);
+    }
+
+    public void SetDisplayName(string name, string displayName)
+    {
+        using var db = store.Open();
+        db.Run(
+            """
+            INSERT INTO sample_profile VALUES(@name, @shown, @folded, 0)
+            ON CONFLICT (name) DO UPDATE SET display_name = excluded.display_name, folded = excluded.folded
+            """,
+            ("name", name), ("shown", displayName), ("folded", TextFold.Of(displayName)));
+    }
+
+    public void SetLocked(string name, bool isLocked) => EndingSessions(
+        name, $"INSERT INTO sample_profile VALUES(@name, '', '', {(isLocked ? 1 : 0)}) ON CONFLICT (name) DO UPDATE SET is_locked = excluded.is_locked");
+
+    /// <summary>The sessions end, because a cookie keeps the roles that it was issued with.</summary>
+    public void SetAdmin(string name, bool isAdmin) => EndingSessions(name, $"UPDATE sample_account SET is_admin = {(isAdmin ? 1 : 0)} WHERE name = @name");
+
+    public void Delete(string name) => EndingSessions(
+        name,
+        "DELETE FROM sample_account WHERE name = @name",
+        "DELETE FROM sample_profile WHERE name = @name",
+        "DELETE FROM sample_device WHERE id IN (SELECT id FROM sample_session WHERE name = @name)",
+        "UPDATE sample_credential SET credential = '' WHERE name = @name");
+
+    private void EndingSessions(string name, params string[] statements)
+    {
+        using var db = store.Open();
+        db.Begin();
+        foreach (var sql in statements) db.Run(sql, ("name", name));
+        SessionTable.EndAll(db, name, time.GetUtcNow());
+        db.Commit();
+    }
+
+    private static AccountView Row(DbDataReader row) => new(row.GetString(0), row.GetString(1), row.GetInt32(2) != 0, row.GetInt32(3) != 0, row.GetInt32(4) != 0);
+}

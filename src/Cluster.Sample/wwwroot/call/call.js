@@ -1,0 +1,166 @@
+// A running conference on the page: its controls, and how its parts hear of each other.
+
+import { explain, t } from '../language.js';
+import { $, attempt, notice, sure } from '../page.js';
+import { byId, field, labelIcon, onUse } from '../shell/controls.js';
+import { drawSwitches, offerDevices } from './device-controls.js';
+import { titleOf } from './names.js';
+import { drawRoster } from './roster.js';
+import { Sender } from './sender.js';
+import { offerSharing } from './sharing.js';
+import { SideChat } from './side-chat.js';
+import { Stage } from './stage.js';
+
+/** @typedef {{code: string, message: string} | null} Ending Null if the user has left. */
+
+export class Call {
+  #client;
+  #conference;
+  #devices;
+  #me;
+  #stage;
+  #chat;
+  #sender;
+  /** @type {(ending: Ending) => void} */
+  #end = () => {};
+  /** @type {Promise<Ending>} */
+  #ended = new Promise(resolve => { this.#end = resolve; });
+
+  /**
+   * Make it before the user joins. It changes the page only from `run` on.
+   * @param {import('../actor-cluster-client.js').ClusterClient} client
+   * @param {import('../actor-cluster-conference.js').Conference} conference
+   * @param {import('./devices.js').Devices} devices
+   */
+  constructor(client, conference, devices) {
+    this.#client = client;
+    this.#conference = conference;
+    this.#devices = devices;
+    this.#me = client.user ?? '';
+    this.#stage = new Stage(conference, this.#me);
+    this.#chat = new SideChat(conference, this.#me);
+    this.#sender = new Sender(conference, devices, this.#me, (kind, video) => this.#stage.show(this.#me, kind, video));
+    const { streams } = conference;
+    conference.onEnded = (code, message) => this.#end({ code, message });
+    streams.onStream = (user, kind, player) => (kind === 'audio' ? this.#play(user, player) : this.#stage.show(user, kind, player));
+    streams.onSpeaking = users => this.#stage.hear(users);
+    streams.onSoundBlocked = () => { $('unblock').hidden = false; };
+    streams.onTrouble = (way, reason) => notice(reason === null ? ''
+      : way === 'send' ? t('You cannot be seen or heard: {reason}', { reason })
+        : t('You cannot see or hear the others: {reason}', { reason }));
+  }
+
+  /** Resolves when the user is no longer in it. */
+  async run() {
+    this.#conference.onChange = () => {
+      this.#sender.follow();
+      this.#draw();
+    };
+    this.#devices.addEventListener('change', () => {
+      for (const voice of $('voices').querySelectorAll('audio')) this.#route(voice);
+      this.#sender.send().catch(error => notice(explain(error)));
+      this.#draw();
+    });
+    $('title').textContent = titleOf(this.#conference.name);
+    this.#offerControls();
+    this.#offerSettings();
+    offerSharing(this.#client, this.#conference);
+    new ResizeObserver(() => this.#stage.draw()).observe($('people'));
+    this.#draw();
+    $('mute').focus();
+    Promise.all([this.#sender.start(), this.#chat.start()]).catch(error => notice(explain(error)));
+
+    const ending = await this.#ended;
+    this.#sender.stop();
+    for (const dialog of document.querySelectorAll('dialog')) dialog.close();
+    return ending;
+  }
+
+  #offerControls() {
+    const conference = this.#conference;
+    onUse('mute', () => this.#sender.toggleMicrophone());
+    onUse('camera', () => this.#devices.turn('camera', !this.#devices.isOn('camera')));
+    onUse('screen', () => this.#sender.toggleScreen());
+    onUse('hand', () => conference.do(conference.people.get(this.#me)?.hand ? 'unhand' : 'hand'));
+    onUse('show-chat', () => togglePanel('chat'));
+    onUse('show-people', () => togglePanel('people'));
+    onUse('layout', () => {
+      this.#stage.followsSpeaker = !this.#stage.followsSpeaker;
+      this.#draw();
+    });
+    onUse('unblock', () => {
+      $('unblock').hidden = true;
+      return conference.streams.resume();
+    });
+    onUse('leave', () => {
+      this.#end(null);
+      return conference.leave();
+    });
+  }
+
+  #offerSettings() {
+    const conference = this.#conference;
+    const dialog = byId('settings', HTMLDialogElement);
+    offerDevices(this.#devices, $('call-devices'));
+    onUse('options', () => dialog.showModal());
+    for (const act of /** @type {const} */ (['lock', 'pin'])) {
+      field(act).addEventListener('change', () => attempt(() => conference.do(field(act).checked ? act : `un${act}`), () => this.#draw()));
+    }
+    onUse('end', async () => {
+      dialog.close();
+      if (await sure(t('End the conference for everybody?'), t('End for all'))) await conference.do('end');
+    });
+  }
+
+  /**
+   * @param {string} user
+   * @param {HTMLMediaElement | null} voice
+   */
+  #play(user, voice) {
+    for (const former of [...$('voices').querySelectorAll('audio')].filter(({ dataset }) => dataset.user === user)) {
+      former.remove();
+      former.srcObject = null;
+    }
+    if (!voice) return;
+    voice.dataset.user = user;
+    this.#route($('voices').appendChild(voice));
+  }
+
+  /** @param {HTMLMediaElement} voice */
+  #route(voice) {
+    const speaker = this.#devices.chosen('audiooutput');
+    if (speaker && voice.sinkId !== speaker) voice.setSinkId?.(speaker).catch(() => {}); // It is gone, and the default plays.
+  }
+
+  #draw() {
+    const { people, hosts, locked, pinned, media, node } = this.#conference;
+    $('conference').dataset.node = node ?? '';
+    $('facts').textContent = `${t('{count} person|{count} people', { count: people.size })}${locked ? ` · ${t('locked')}` : ''}`;
+    for (const part of document.querySelectorAll('.for-hosts')) part.toggleAttribute('hidden', !hosts.has(this.#me));
+    drawSwitches(this.#devices, $('mute'), $('camera'));
+    $('mute').hidden = !media.includes('audio');
+    $('camera').hidden = !media.includes('camera');
+    $('screen').hidden = !media.includes('screen') || !navigator.mediaDevices?.getDisplayMedia;
+    $('screen').ariaPressed = `${this.#sender.sharesScreen}`;
+    $('hand').ariaPressed = `${people.get(this.#me)?.hand === true}`;
+    if (this.#stage.followsSpeaker) labelIcon($('layout'), t('Show everybody'), 'layout-grid');
+    else labelIcon($('layout'), t('Show the speaker'), 'square-user');
+    field('lock').checked = locked;
+    field('pin').checked = pinned;
+    drawRoster(this.#conference, this.#me);
+    this.#stage.draw();
+  }
+}
+
+/** @param {'chat' | 'people'} wanted */
+function togglePanel(wanted) {
+  for (const name of ['chat', 'people']) {
+    const isOpen = name === wanted && $(`${name}-panel`).hidden === true;
+    $(`${name}-panel`).hidden = !isOpen;
+    $(`show-${name}`).ariaExpanded = `${isOpen}`;
+  }
+  if ($('chat-panel').hidden) return;
+  $('show-chat').classList.remove('unread');
+  $('messages').scrollTop = $('messages').scrollHeight;
+  $('text').focus();
+}

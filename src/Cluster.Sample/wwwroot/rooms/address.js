@@ -1,0 +1,30 @@
+// Links to a room and to a message. They are in the fragment, which no server or proxy logs.
+
+import { addressOf, directRoom, privateRoom } from '../actor-cluster-client.js';
+
+/**
+ * A link to a conversation names both users, so that it works for either.
+ * @param {string} key
+ * @param {string} me
+ * @param {number} [seq]
+ */
+export function fragmentOf(key, me, seq) {
+  const { kind, name } = addressOf(key);
+  const fields = new URLSearchParams({ [kind]: name });
+  if (kind === 'direct' && name !== me) fields.append(kind, me);
+  if (seq) fields.set('message', `${seq}`);
+  return `#${fields}`;
+}
+
+/**
+ * @param {string} fragment
+ * @param {string} me
+ * @returns {{key: string, seq: number} | null} `seq` is 0 for no message.
+ */
+export function placeOf(fragment, me) {
+  const fields = new URLSearchParams(fragment.slice(1));
+  const [id, users] = [fields.get('private'), fields.getAll('direct')];
+  const key = id ? privateRoom(id) : users.length > 0 ? directRoom(users.find(user => user !== me) ?? me) : fields.get('room');
+  const seq = Number(fields.get('message'));
+  return key ? { key, seq: Number.isSafeInteger(seq) && seq > 0 ? seq : 0 } : null;
+}

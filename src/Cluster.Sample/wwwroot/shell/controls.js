@@ -1,0 +1,61 @@
+// Small parts of the pages' forms.
+
+import { t } from '../language.js';
+import { attempt, notice } from '../page.js';
+
+/** Safari reports the key that ends a composition with this code, after `isComposing` has become false. */
+const IME_KEY_CODE = 229;
+
+/**
+ * Whether a key belongs to an input method, which takes Enter to confirm a word and Escape to drop it.
+ * @param {KeyboardEvent} event
+ */
+export const isComposing = event => event.isComposing || event.keyCode === IME_KEY_CODE;
+
+/**
+ * @template {HTMLElement} Found
+ * @param {string} id
+ * @param {new () => Found} type
+ */
+export function byId(id, type) {
+  const found = document.getElementById(id);
+  if (!(found instanceof type)) throw new Error(`The page has no ${type.name} #${id}.`);
+  return found;
+}
+
+/** @param {string} id */
+export const field = id => byId(id, HTMLInputElement);
+
+/**
+ * Runs the action in place of the browser's, and shows why it has failed.
+ * @param {string} id Of a button or a form.
+ * @param {() => unknown} action
+ */
+export function onUse(id, action) {
+  const target = byId(id, HTMLElement);
+  target.addEventListener(target instanceof HTMLFormElement ? 'submit' : 'click', event => {
+    event.preventDefault();
+    attempt(action);
+  });
+}
+
+/**
+ * Names a button that shows only an icon.
+ * @param {HTMLElement} button
+ * @param {string} label
+ * @param {string} [icon]
+ */
+export function labelIcon(button, label, icon = button.dataset.icon) {
+  button.ariaLabel = button.title = label;
+  button.dataset.icon = icon;
+}
+
+/** @param {string} address */
+export async function copyLink(address) {
+  try {
+    await navigator.clipboard.writeText(address);
+    notice(t('The link is copied.'), 'done');
+  } catch {
+    notice(t('Copy this link: {address}', { address }));
+  }
+}

@@ -1,0 +1,27 @@
+// Calls the sample's routes under /account.
+
+import { t } from '../language.js';
+
+const ANSWER_WITHIN_MS = 30_000;
+
+/**
+ * Rejects with an error that has the server's `code` and reason.
+ * @param {string} route
+ * @param {object} [order] The body of a POST.
+ * @param {Record<string, string>} [query]
+ */
+export async function ask(route, order, query = {}) {
+  const user = new URLSearchParams(location.search).get('user');
+  const response = await fetch(`account/${route}?${new URLSearchParams({ ...(user && { user }), ...query })}`, {
+    signal: AbortSignal.timeout(ANSWER_WITHIN_MS),
+    ...(order && { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(order) }),
+  }).catch(() => { throw new Error(t('The server does not answer. Check the connection, then try again.')); });
+  if (response.ok) return response.json();
+
+  // What a proxy sends may be a page.
+  const type = response.headers.get('Content-Type') ?? '';
+  const { code, reason } = type.startsWith('application/json') ? await response.json()
+    : { code: undefined, reason: type.startsWith('text/plain') ? (await response.text()).trim() : '' };
+  const fallback = t('The server refuses this with status {status}. Try again in a moment.', { status: response.status });
+  throw Object.assign(new Error(reason || fallback), { code });
+}

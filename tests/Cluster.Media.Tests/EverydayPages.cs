@@ -1,0 +1,173 @@
+using ActorCluster.Client;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace ActorCluster.Media.Tests;
+
+/// <summary>People find their way on the chat page. Prints a line for each thing that was seen.</summary>
+internal static class EverydayPages
+{
+    /// <summary>Safari's order: the composition ends first, and then comes the key that ended it.</summary>
+    private const string KeyOfInputMethod = """
+        (field, key) => {
+          field.dispatchEvent(new CompositionEvent('compositionend'));
+          field.dispatchEvent(new KeyboardEvent('keydown', { key, keyCode: 229, bubbles: true, cancelable: true }));
+        }
+        """;
+
+    /// <returns>0 where all went as it should.</returns>
+    public static async Task<int> RunAsync()
+    {
+        await using var nodes = new SampleNodes(1, withMedia: false);
+        return await nodes.BrowseAsync(["--disable-gpu"], async browser =>
+        {
+            await using var bob = new ClusterClient(new() { Hosts = [new Uri(SampleNodes.UrlOf(0))], User = "bob" });
+            await bob.ConnectAsync();
+            foreach (var room in (string[])["General", "projekt-x", "support"]) await bob.JoinAsync(room);
+            await bob.DoAsync("projekt-x", "topic", text: "The new start page");
+            var ann = await browser.OpenChatAsync(0, "ann");
+            await FindRoomsAsync(ann);
+            await MentionAsync(ann, bob);
+            await FormatAsync(ann, bob);
+            await TypeJapaneseAsync(ann);
+            await FollowThreadAsync(ann, bob);
+            await LinkAsync(browser, ann);
+            await CallAndBlockAsync(ann, bob);
+            await AccountPages.RunAsync(browser, ann);
+        });
+    }
+
+    private static async Task FindRoomsAsync(IPage ann)
+    {
+        await ann.ReadsAsync("#directory", "The new start page");
+        await ann.FillAsync("#room-name", "proj");
+        await ann.PressAsync("#room-name", "Enter");
+        await Expect(ann.Locator("#suggested button")).ToBeFocusedAsync();
+        await ann.LooksGoodAsync("the public rooms");
+        await ann.Keyboard.PressAsync("Enter");
+        await Expect(ann.Locator("#title")).ToHaveTextAsync("projekt-x");
+        await ann.FillAsync("#room-name", "general");
+        await ann.ClickAsync("#ways [value=room]");
+        await Expect(ann.Locator("#title")).ToHaveTextAsync("General");
+        Console.WriteLine("rooms are found by a part of their names, and not made twice");
+    }
+
+    private static async Task MentionAsync(IPage ann, ClusterClient bob)
+    {
+        foreach (var text in (string[])["@Anna, write to info@annex.de", "＠ANNさん"]) await bob.SayAsync("projekt-x", text);
+        await Expect(ann.Room("projekt-x").Locator(".mark")).ToHaveTextAsync("2");
+        await Expect(ann.Room("projekt-x").Locator(".mentions")).ToHaveTextAsync("@1");
+        await ann.ReloadAsync();
+        await Expect(ann.Locator("#title")).ToHaveTextAsync("General");
+        await Expect(ann.Room("projekt-x").Locator(".mentions")).ToHaveTextAsync("@1");
+        await ann.ChooseAsync("projekt-x");
+        await Expect(ann.Locator("#messages .mention .text")).ToHaveTextAsync("＠ANNさん");
+        await ann.Keyboard.TypeAsync("Thanks @B");
+        await Expect(ann.GetByRole(AriaRole.Option, new() { Name = "bob" })).ToBeVisibleAsync();
+        await ann.Keyboard.PressAsync("Enter");
+        await Expect(ann.Locator("#text")).ToHaveValueAsync("Thanks @bob ");
+        await ann.Keyboard.PressAsync("Enter");
+        await Expect(ann.Line("Thanks").Locator(".at")).ToHaveTextAsync("@bob");
+        Console.WriteLine("mentions are completed and counted");
+    }
+
+    private static async Task FormatAsync(IPage ann, ClusterClient bob)
+    {
+        const string Scripts = "[a](javascript:bad=1) [b](JaVaScRiPt&#58;bad=1) [c](data:text/html,x) <javascript:bad=1> <img src=x onerror=bad=1>";
+        await bob.SayAsync("projekt-x", Scripts);
+        await bob.SayAsync("projekt-x", "**Done**: `a*b*c` at \\\\files\\plans, https://example.org/_a_/b_(c)、[docs](https://example.org/d)\n- one\n- two\n```\n**kept**\n```");
+        var done = ann.Line("Done");
+        await Expect(done.Locator("strong")).ToHaveTextAsync("Done");
+        await Expect(done.Locator("code")).ToHaveTextAsync(["a*b*c", "**kept**"]);
+        await Expect(done.Locator("a")).ToHaveTextAsync(["https://example.org/_a_/b_(c)", "docs"]);
+        await Expect(done.Locator("li")).ToHaveTextAsync(["one", "two"]);
+        await Expect(done).ToContainTextAsync(@"\\files\plans");
+        await Expect(ann.Line("bad=1").Locator(".text")).ToHaveTextAsync(Scripts);
+        await Expect(ann.Line("bad=1").Locator(".text *")).ToHaveCountAsync(0);
+        var slowest = await ann.EvaluateAsync<double>("""
+            async () => {
+              const { formatted } = await import('/shell/markdown.js');
+              return Math.max(...['*a ', '[', '[a](', '> ', '- ', '`', 'http://', 'http://a(', '**_', '[http://a '].map(part => {
+                const began = performance.now();
+                formatted(part.repeat(8000 / part.length));
+                return performance.now() - began;
+              }));
+            }
+            """);
+        Assert.InRange(slowest, 0, 1_000);
+        Console.WriteLine($"Markdown is shown, and scripts stay text; the hardest message took {slowest:0} ms");
+    }
+
+    private static async Task TypeJapaneseAsync(IPage ann)
+    {
+        await ann.FillAsync("#text", "かいぎ");
+        await ann.Locator("#text").EvaluateAsync(KeyOfInputMethod, "Enter");
+        await Expect(ann.Locator("#text")).ToHaveValueAsync("かいぎ");
+        await ann.SayAsync("会議");
+        await ann.DoAsync("会議", "Edit");
+        await ann.Locator("#text").EvaluateAsync(KeyOfInputMethod, "Escape");
+        await Expect(ann.Locator("#context")).ToBeVisibleAsync();
+        await ann.PressAsync("#text", "Escape");
+        Console.WriteLine("the keys of an input method neither send nor cancel");
+    }
+
+    private static async Task FollowThreadAsync(IPage ann, ClusterClient bob)
+    {
+        var root = await bob.SayAsync("projekt-x", "Which day?");
+        await bob.SayAsync("projekt-x", "Something else");
+        var reply = await bob.ReplyAsync("projekt-x", root, "Monday");
+        await ann.Line("Which day?").GetByText("1 reply").ClickAsync();
+        await ann.FillAsync("#thread-text", "Agreed");
+        await ann.PressAsync("#thread-text", "Enter");
+        await bob.EditAsync("projekt-x", reply, "Tuesday");
+        await Expect(ann.Locator("#replies .text")).ToHaveTextAsync(["Which day?", "Tuesday", "Agreed"]);
+        await Expect(ann.Line("Which day?").Locator(".replies")).ToHaveTextAsync("2 replies");
+        await ann.LooksGoodAsync("a thread");
+        await ann.ClickAsync("#thread-close");
+        Console.WriteLine("a thread has a message and its replies");
+    }
+
+    private static async Task LinkAsync(IBrowser browser, IPage ann)
+    {
+        await ann.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
+        await ann.DoAsync("Which day?", "Copy a link");
+        await ann.ReadsAsync("#notice", "copied");
+        var link = await ann.EvaluateAsync<string>("navigator.clipboard.readText()");
+        await ann.GoBackAsync();
+        await Expect(ann.Locator("#title")).ToHaveTextAsync("General");
+
+        var kim = await (await browser.NewContextAsync()).NewPageAsync();
+        await kim.GotoAsync(link);
+        await kim.ClickAsync("#switch");
+        await kim.FillAsync("#name", "kim");
+        await kim.FillAsync("#password", "correct horse battery");
+        await kim.LooksGoodAsync("the sign-in");
+        await kim.ClickAsync("#send");
+        await kim.AgreeAsync();
+        await Expect(kim.Line("Which day?")).ToBeFocusedAsync();
+        await kim.GotoAsync($"{SampleNodes.UrlOf(0)}/#private=none-such&message=x");
+        await kim.ReadsAsync("#notice", "no such room");
+        await kim.Context.CloseAsync();
+        Console.WriteLine("a link leads to its message, also through the sign-in");
+    }
+
+    private static async Task CallAndBlockAsync(IPage ann, ClusterClient bob)
+    {
+        var withAnn = RoomAddress.Direct("ann");
+        await bob.JoinAsync(withAnn);
+        await bob.SayAsync(withAnn, "A quick call?");
+        await ann.ChooseAsync("bob");
+        var tab = await ann.RunAndWaitForPopupAsync(() => ann.ClickAsync("#call"));
+        await tab.ReadsAsync("#preview-title", "ann, bob");
+        await Expect(ann.Locator(".call a")).ToHaveAttributeAsync("href", tab.Url);
+        await tab.CloseAsync();
+
+        await ann.ClickAsync("#more");
+        await ann.ClickAsync("#block");
+        await Expect(ann.Locator("#block")).ToHaveTextAsync("Unblock");
+        Assert.Equal(ErrorCodes.Blocked, (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.SayAsync(withAnn, "Hello?"))).Code);
+        await ann.ClickAsync("#leave");
+        await Expect(ann.Room("bob")).ToHaveCountAsync(0);
+        Console.WriteLine("a call begins in a conversation, and a person is blocked");
+    }
+}

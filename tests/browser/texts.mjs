@@ -1,0 +1,97 @@
+// The pure rules of the pages: translations, the ends of links and mentions, the layout of tiles, and the sizes of pictures.
+
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+import { PictureSizes } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-sizes.js';
+import { urlsIn } from '../../src/Cluster.Gateway/wwwroot/room/links.js';
+import { layoutOf } from '../../src/Cluster.Sample/wwwroot/call/layout.js';
+import { mentionsIn } from '../../src/Cluster.Sample/wwwroot/rooms/mentions.js';
+import { runCases } from './cases.mjs';
+import { PAGES, textsIn } from './catalogs.mjs';
+
+const LANGUAGES = ['de', 'fr', 'ja'];
+const read = path => readFileSync(new URL(`../../src/${path}`, import.meta.url), 'utf8');
+const catalogOf = (page, language) => JSON.parse(readFileSync(page.catalog(language), 'utf8'));
+const valuesOf = text => [...new Set(text.match(/\{\w+\}/g))].sort();
+const startsBeforeEndOf = (a, b) => a.left < b.left + b.width && a.top < b.top + b.height;
+
+await runCases({
+  'each text has each translation, with the same values'() {
+    for (const page of Object.values(PAGES)) {
+      for (const catalog of LANGUAGES.map(language => catalogOf(page, language))) {
+        assert.deepEqual(textsIn(page.folder).filter(text => !catalog[text]), []);
+        for (const [text, translated] of Object.entries(catalog)) assert.deepEqual(valuesOf(translated), valuesOf(text), text);
+      }
+    }
+  },
+
+  'each rejection of a room or an account has a translation'() {
+    const ofRooms = read('Cluster.Core/Rooms/RoomRefusal.cs').match(/(?<=^ {4})\w+(?=,$)/gm).filter(code => code !== 'None');
+    const files = readdirSync(new URL('../../src/Cluster.Sample/SignIn', import.meta.url));
+    const ofAccounts = files.flatMap(file => read(`Cluster.Sample/SignIn/${file}`).match(/(?<=(?:Status\d{3}\w+), ")\w+(?=")/g) ?? []);
+    const forPrograms = ['NotJson', 'ForeignOrigin', 'BodyTooLarge', 'BadCommand'];
+    assert.ok(ofRooms.length > 20 && ofAccounts.length > 15);
+    for (const catalog of LANGUAGES.map(language => catalogOf(PAGES.sample, language))) {
+      assert.deepEqual([...ofRooms, ...ofAccounts].filter(code => !forPrograms.includes(code) && !catalog[`error ${code}`]), []);
+    }
+  },
+
+  'a link ends where its reader expects'() {
+    for (const [text, ...urls] of [
+      ['https://example.co.jp/a.pdf、確認お願いします。', 'https://example.co.jp/a.pdf'],
+      ['資料はhttps://example.co.jp/a.pdfを見て', 'https://example.co.jp/a.pdf'],
+      ['「https://example.org/wiki/東京の歴史」', 'https://example.org/wiki/東京の歴史'],
+      ['(https://example.org/wiki/Cluster_(Informatik)).', 'https://example.org/wiki/Cluster_(Informatik)'],
+      ['« https://example.fr/été », HTTP://[::1]:8080/a?b=https://c!', 'https://example.fr/été', 'HTTP://[::1]:8080/a?b=https://c'],
+      ['https://. http:// javascript:alert(1)'],
+    ]) assert.deepEqual([...urlsIn(text)].map(({ url }) => url), urls);
+  },
+
+  'links of random texts lie in them, one after the other'() {
+    const parts = ['https://', 'http://', 'a', '.', '(', ')', ']', '、', 'を', ' ', '/', '*', '\ud83d'];
+    let seed = 25;
+    for (let i = 0; i < 5000; i++) {
+      const text = Array.from({ length: 12 }, () => parts[(seed = seed * 48271 % 2147483647) % parts.length]).join('');
+      let end = 0;
+      for (const { url, index } of urlsIn(text)) {
+        assert.ok(index >= end && text.startsWith(url, index), text);
+        end = index + url.length;
+      }
+    }
+  },
+
+  'a mention is a whole name, and the longest one'() {
+    const people = () => [['ann', 'Ann'], ['lee', 'Ann Lee'], ['y', '山田'], ['t', '山田太郎'], ['eve@SSO', 'eve@SSO']]
+      .map(([user, name]) => ({ user, name }));
+    for (const [text, ...users] of [
+      ['@Anna'], ['info@annex.de'], ['me@ann'], ['@ANN, @ann lee', 'ann', 'lee'], ['＠山田太郎さん、@山田さん', 't', 'y'], ['@eve', 'eve@SSO'],
+    ]) assert.deepEqual(mentionsIn(text, people).map(({ user }) => user), users, text);
+  },
+
+  'tiles lie inside the room and do not overlap'() {
+    for (const [width, height] of [[1256, 620], [366, 520], [900, 200]]) {
+      for (let count = 1; count <= 25; count++) {
+        for (const boxes of [false, true].map(hasStage => layoutOf(count, hasStage, width, height))) {
+          assert.equal(boxes.length, count);
+          boxes.forEach((a, i) => {
+            assert.ok(a.width > 0 && a.left > -1 && a.top > -1 && a.left + a.width < width + 1 && a.top + a.height < height + 1);
+            assert.ok(!boxes.slice(0, i).some(b => startsBeforeEndOf(a, b) && startsBeforeEndOf(b, a)));
+          });
+        }
+      }
+    }
+  },
+
+  'a connection that loses packets gets small pictures, for longer each time'() {
+    const sizes = new PictureSizes();
+    const isSmall = now => sizes.isSmall({ isConnected: true, clientWidth: 900 }, 1, now);
+    sizes.count({ received: 1000, lost: 20 }, 0);
+    assert.equal(isSmall(1), false);
+    sizes.count({ received: 1900, lost: 120 }, 2000);
+    assert.deepEqual([isSmall(16_000), isSmall(17_000)], [true, false]);
+    sizes.count({ received: 2800, lost: 220 }, 20_000);
+    assert.deepEqual([isSmall(49_000), isSmall(50_000)], [true, false]);
+    sizes.count({ received: 10, lost: 5 }, 51_000); // Of a new connection.
+    assert.equal(isSmall(51_001), false);
+  },
+});
