@@ -3,7 +3,7 @@
 # ./test.sh --quick: only the tests that need no browser, balancer, other outside program, mount or namespace. Installs nothing.
 # ./test.sh --days-ahead 730 [other arguments]: the same with the wall clock of every process set forward.
 # ./test.sh --without-media: leaves out the tests with a real media server and browsers, and does not install these.
-# ./test.sh --long: only what ./test.sh leaves out for time: some failure scenarios, and every benchmark once and small.
+# ./test.sh --long: only what ./test.sh leaves out for time: some failure scenarios, Firefox, simulcast, and every benchmark once and small.
 # ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--scenario NAME] [--existing-cluster akka|store] [--json]: faults on real processes and networks for so long, instead of the tests.
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
@@ -120,9 +120,14 @@ fi
 
 if [ "$*" = --long ]; then
   command -v redis-server >/dev/null 2>&1 || install Redis redis-server "chat is measured beside SignalR over it"
+  command -v turnserver >/dev/null 2>&1 || install coturn coturn "browsers reach a conference through it"
+  command -v firefox-esr >/dev/null 2>&1 || install Firefox firefox-esr "it meets Chromium in a conference"
+  tests/media-tools.sh || fail "Janus or Chromium could not be installed."
   build
-  run_tests Cluster.MultiNode.Tests --filter Duration=long
-  count_tests Cluster.MultiNode.Tests
+  for name in MultiNode Media; do
+    run_tests "Cluster.$name.Tests" --filter Duration=long
+    count_tests "Cluster.$name.Tests"
+  done
   rows=$($bench list) && [ -n "$rows" ] || fail "the bench does not list its rows."
   benches $rows
   finish
@@ -191,7 +196,7 @@ count_tests Cluster.MultiNode.Tests
 
 if [ $media = yes ]; then
   say "Tests with a media server and browsers"
-  run_tests Cluster.Media.Tests
+  run_tests Cluster.Media.Tests --filter 'Duration!=long'
   count_tests Cluster.Media.Tests
 else
   say "Cluster.Media.Tests: left out, by --without-media"

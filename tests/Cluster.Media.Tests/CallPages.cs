@@ -129,7 +129,9 @@ internal static class CallPages
         await Expect(guest.Locator("#messages li, .top nav")).ToHaveCountAsync(0);
         await ann.Locator("#roster li", new() { HasText = "Kim" }).GetByText("Mute").ClickAsync();
         await Expect(guest.Locator("#mute")).ToHaveAccessibleNameAsync("Turn the microphone on");
+        await ChangeMicrophoneAsync(guest, isOn: false);
         await guest.ClickAsync("#mute");
+        await ChangeMicrophoneAsync(guest, isOn: true);
         await Expect(ann.Locator("#roster li", new() { HasText = "Kim" }).GetByLabel("muted")).ToHaveCountAsync(0);
 
         await ann.ClickAsync("#share");
@@ -147,6 +149,16 @@ internal static class CallPages
         await forger.ReadsAsync("#notice", "is not valid");
         await forger.Context.CloseAsync();
         Console.WriteLine("a guest comes through the lobby, and not with a revoked or forged link");
+    }
+
+    /// <summary>Another microphone is as muted as the one before.</summary>
+    private static async Task ChangeMicrophoneAsync(IPage page, bool isOn)
+    {
+        var label = isOn ? "Fake Audio Input 1" : "Fake Audio Input 2";
+        await page.ClickAsync("#options");
+        await page.SelectOptionAsync("#call-devices-audioinput", new SelectOptionValue { Label = label });
+        await page.Keyboard.PressAsync("Escape");
+        await UntilAsync($"{label} is sent", async () => await page.EvaluateAsync<string>(SentAudio) == $"{label} {(isOn ? "on" : "off")}");
     }
 
     private static async Task MeetAgainAsync(IPage ann, IPage bob)

@@ -27,6 +27,12 @@ internal static class CallSteps
         };
         """;
 
+    /// <summary>The name of the microphone that the page sends, and whether it is on.</summary>
+    public const string SentAudio = """
+        () => connections.filter(c => c.signalingState !== 'closed').flatMap(c => c.getSenders()).map(sender => sender.track)
+          .filter(track => track?.kind === 'audio').map(track => `${track.label} ${track.enabled ? 'on' : 'off'}`).at(-1) ?? ''
+        """;
+
     public static string AddressOf(int node, string user, string conference) =>
         $"{SampleNodes.UrlOf(node)}/conference.html?user={Uri.EscapeDataString(user)}&name={Uri.EscapeDataString(conference)}";
 

@@ -13,7 +13,6 @@ internal sealed class Firefox : IAsyncDisposable
     private const string Preferences = """
         user_pref("media.navigator.streams.fake", true);
         user_pref("media.navigator.permission.disabled", true);
-        user_pref("media.peerconnection.ice.loopback", true);
         user_pref("media.cubeb.force_null_context", true);
         user_pref("network.manage-offline-status", false);
         """;
@@ -32,16 +31,16 @@ internal sealed class Firefox : IAsyncDisposable
             Path.Combine(_profile.FullName, "firefox.log"));
     }
 
-    /// <param name="address">Of the page.</param>
-    /// <param name="script">Runs before the page's own.</param>
-    public async Task OpenAsync(string address, string script)
+    /// <param name="script">Runs before each page's own.</param>
+    public async Task StartAsync(string script)
     {
         await CallSteps.UntilAsync("Firefox listens", ConnectsAsync, seconds: 60);
         await AskAsync("session.new", new() { ["capabilities"] = new JsonObject() });
         _tab = (string)(await AskAsync("browsingContext.create", new() { ["type"] = "tab" }))["context"]!;
         await AskAsync("script.addPreloadScript", new() { ["functionDeclaration"] = $"() => {{ {script} }}" });
-        await AskAsync("browsingContext.navigate", new() { ["context"] = _tab, ["url"] = address, ["wait"] = "complete" });
     }
+
+    public Task GoToAsync(string address) => AskAsync("browsingContext.navigate", new() { ["context"] = _tab, ["url"] = address, ["wait"] = "complete" });
 
     /// <summary>The value of an expression, as text. It counts as an action of the user.</summary>
     public async Task<string> EvaluateAsync(string expression)

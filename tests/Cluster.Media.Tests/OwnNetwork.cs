@@ -16,13 +16,14 @@ internal static class OwnNetwork
     /// <summary>This process is in it.</summary>
     public static bool IsHere => NetworkInterface.GetAllNetworkInterfaces().Any(n => n.Name == "media0");
 
-    /// <summary>Adds a rule to the firewall of this network, which ends with it.</summary>
-    public static async Task FilterAsync(string rule)
+    /// <summary>Runs <c>ip</c> or <c>iptables</c> in this network, whose changes end with it.</summary>
+    public static async Task ChangeAsync(string command)
     {
         if (!IsHere) throw new InvalidOperationException("This is the machine's own network.");
-        using var iptables = Process.Start("iptables", rule.Split(' '));
-        await iptables.WaitForExitAsync();
-        Assert.Equal(0, iptables.ExitCode);
+        var words = command.Split(' ');
+        using var program = Process.Start(words[0], words[1..]);
+        await program.WaitForExitAsync();
+        Assert.Equal(0, program.ExitCode);
     }
 
     /// <returns>Its exit code.</returns>

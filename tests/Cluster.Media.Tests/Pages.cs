@@ -23,6 +23,7 @@ internal static class Pages
         var people = await Task.WhenAll(EnterAsync(browser, 0, "ann"), EnterAsync(browser, 1, "bob"));
         await Task.WhenAll(people.Select(SeesAsync));
         Seen("both see each other");
+        await people[1].ClickAsync("#mute");
 
         foreach (var page in people) await page.EvaluateAsync("seen.longest = 0");
         KillJanus(nodes[await NodeOfAsync(people[0])].Id);
@@ -37,6 +38,9 @@ internal static class Pages
         Seen(string.Create(CultureInfo.InvariantCulture, $"{carrier} was stopped; no picture for {gap * 1_000:0} ms"));
         (carrier, gap) = await GoesOnAsync(people, node => nodes[node].KillAsync());
         Seen(string.Create(CultureInfo.InvariantCulture, $"{carrier} was killed with its media server; pictures again after {gap:0.0} s"));
+        Assert.EndsWith(" off", await people[1].EvaluateAsync<string>(CallSteps.SentAudio), StringComparison.Ordinal);
+        await Assertions.Expect(people[0].Locator("#people [data-user=bob]").GetByLabel("muted")).ToBeVisibleAsync();
+        Seen("who was muted still is");
         await ComesWithoutCameraAsync(browser, people[0]);
         Seen("somebody without a camera is heard");
     }
@@ -82,7 +86,7 @@ internal static class Pages
         var page = await (await browser.NewContextAsync(new() { Permissions = ["camera", "microphone"] })).NewPageAsync();
         page.PageError += (_, error) => Console.WriteLine($"{user}'s page: {error}");
         page.Console += (_, line) => Console.WriteLine($"{user}'s page: {line.Text}");
-        await page.AddInitScriptAsync("""
+        await page.AddInitScriptAsync(CallSteps.Watch + """
             window.seen = { last: 0, longest: 0, pictures: 0 };
             setInterval(() => {
               for (const video of document.querySelectorAll('#people li:not(.own) video')) {

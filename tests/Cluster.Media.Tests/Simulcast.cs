@@ -72,7 +72,7 @@ internal static class Simulcast
         await HasWidthAsync("beside the stage", width => width < 240);
         await ann.Locator("#people .own button").ClickAsync();
         await HasWidthAsync("on the stage again", width => width >= 480);
-        await OwnNetwork.FilterAsync("-A INPUT -p udp --sport 20000:20999 -m statistic --mode random --probability 0.15 -j DROP");
+        await OwnNetwork.ChangeAsync("iptables -A INPUT -p udp --sport 20000:20999 -m statistic --mode random --probability 0.15 -j DROP");
         await HasWidthAsync("on a connection that loses packets", width => width < 240);
 
         async Task HasWidthAsync(string where, Func<int, bool> isRight)

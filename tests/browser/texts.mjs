@@ -82,6 +82,11 @@ await runCases({
     }
   },
 
+  'a small tile gets the small picture, but the main one of a phone does not'() {
+    const isSmall = (clientWidth, pageWidth) => new PictureSizes().isSmall({ isConnected: true, clientWidth }, 1, 0, pageWidth);
+    assert.deepEqual([isSmall(336, 1280), isSmall(336, 360), isSmall(160, 360), isSmall(400, 1280)], [true, false, true, false]);
+  },
+
   'a connection that loses packets gets small pictures, for longer each time'() {
     const sizes = new PictureSizes();
     const isSmall = now => sizes.isSmall({ isConnected: true, clientWidth: 900 }, 1, now);

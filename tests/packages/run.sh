@@ -105,7 +105,7 @@ project Manual "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$ve
   $(usings ActorCluster.{ChatRooms,Conferences,Controller,Feed,Gateway,Hosting,Jobs,Presence,SignalR,Users} Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting} \
     Akka.{Persistence.Sql.Hosting,Remote.Hosting} Microsoft.AspNetCore.SignalR System.Security.Claims System.Text.Json)"
 awk -v to="$work/Manual" -f "$root/tests/packages/snippets.awk" "$root"/README.md \
-  "$root"/docs/{getting-started,existing-cluster,guide,controllers,users,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data}.md &&
+  "$root"/docs/{getting-started,existing-cluster,guide,controllers,users,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences}.md &&
   [ -e "$work/Manual/Example10.cs" ] && build "$work/Manual" -p:OutputType=Library
 count "an example of the manual does not compile." "$work/Manual/build"
 

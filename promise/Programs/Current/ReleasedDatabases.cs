@@ -85,7 +85,12 @@ internal sealed class ReleasedDatabases(Build build, string release, string fold
         var recorded = Recorded.Corrected(Recorded.Read(At($"{kind}.answers.json.gz")), At("corrected.json"));
         Recorded.ExpectIn(await EveryFeature.ReadAsync(node.Address), recorded);
         using (var ann = await RawUser.ConnectAsync(node.Address, "ann"))
+        {
+            var found = await ann.DoAsync("'cmd':'search','text':'ＮＥＥＤ édit','limit':20");
+            Expect.Equal("edited needle", string.Join(", ", found["found"]!.AsArray().Select(hit => hit!["item"]!["text"])));
             Expect.Equal(1_102, (long)(await ann.DoAsync("'cmd':'say','room':'会議 busy','text':'the next one'"))["seq"]!);
+        }
+
         await build.ToolAsync("check", "--store", store);
     }
 }

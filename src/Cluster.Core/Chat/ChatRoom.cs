@@ -150,7 +150,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private RoomDecision Join(JoinCommand join)
     {
         if (_members.TryGetValue(join.User, out var known)) return new(null, KnownSeq: known.Since);
-        var reopens = _isClosed && Succession.Reclaims(join.User);
+        var reopens = (_isClosed || _members.Count > 0) && Succession.Reclaims(join.User);
         if (_kind == RoomKind.Direct || (_kind == RoomKind.Private && !join.IsAdmin && !reopens && !_invited.ContainsKey(join.User))) return RoomRefusal.NotInvited;
         if (_banned.Contains(join.User)) return RoomRefusal.Removed;
         if (_isClosed && !reopens) return RoomRefusal.Closed;

@@ -11,7 +11,7 @@ internal sealed record GuestLinkRequest(string Room, DateTimeOffset? Until) : Re
 {
     public override async Task<Result<(string Token, DateTimeOffset Expires)>> HandleAsync(RequestContext context)
     {
-        if (context.GuestLinks is not { } links) return new Rejection(nameof(RoomRefusal.NotAllowed), "This server admits no guests (AllowsGuests).");
+        if (context.GuestLinks is not { } links) return new Rejection("NoGuests", "This server admits no guests (AllowsGuests).");
         var expires = Until ?? links.Now + GuestLink.DefaultLifetime;
         if (expires <= links.Now || expires > links.Now + GuestLink.LifetimeMax)
             return Rejection.OutOfRange("until", $"A guest link must expire within the next {GuestLink.LifetimeMax.Days} days.");

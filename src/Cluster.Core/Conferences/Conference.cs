@@ -20,19 +20,18 @@ internal sealed class Conference : IRoomRules
     /// <summary>So many hosts get into the largest conference when it is full.</summary>
     private const int HostsBeyondMax = 100;
 
-    private readonly Dictionary<string, Person> _people = new(StringComparer.Ordinal);
+    private readonly ConferencePeople _people = new();
     private ConferencePlan _plan = new();
     private string? _madeBy;
     private bool _isStarted;
     private bool _isLocked;
     private bool _hasEnded;
     private bool _isPinned;
-    private int _waiting;
     private long _meetingFrom;
     private long _linkGeneration;
     private MediaPlace _media = MediaPlace.None;
 
-    public int Members { get; private set; }
+    public int Members => _people.Here;
 
     /// <summary>Where its audio and video are.</summary>
     public MediaPlace Media => _media;
@@ -53,10 +52,10 @@ internal sealed class Conference : IRoomRules
     public int? Expected => _plan.Expected > 0 ? _plan.Expected : null;
 
     /// <summary>Those who are gone once nothing is heard of them: here by a connection, or waiting.</summary>
-    public IEnumerable<string> Attended => _people.Values.Where(p => p is { Standing: PersonStanding.Here, IsAttended: true } or { Standing: PersonStanding.Waiting }).Select(p => p.Name);
+    public IEnumerable<string> Attended => _people.All.Where(p => p is { Standing: PersonStanding.Here, IsAttended: true } or { Standing: PersonStanding.Waiting }).Select(p => p.Name);
 
     /// <summary>Null for whom it does not know.</summary>
-    public Person? Find(string user) => _people.GetValueOrDefault(user);
+    public Person? Find(string user) => _people.Find(user);
 
     public long JoinedSeq(string user) => Of(user) is { Standing: PersonStanding.Here } person ? person.Since : 0;
 
@@ -75,6 +74,7 @@ internal sealed class Conference : IRoomRules
         ConferenceCommand.Schedule schedule => new(new ConferenceEvent.Scheduled(schedule.User, schedule.Plan)),
         CreateCommand when _madeBy is not null => Refuse(RoomRefusal.RoomExists),
         CreateCommand create => new(new CreatedEvent(create.User) { IsAttended = create.IsAttended, Device = create.Device, IsAdmin = create.IsAdmin }),
+        LeaveCommand when Of(command.User).IsInvited && !_hasEnded => new(new LeftEvent(command.User)), // The user declines.
         LeaveCommand or ConferenceCommand.Lose => new(Of(command.User).Standing is PersonStanding.Here or PersonStanding.Waiting ? new LeftEvent(command.User) : null),
         ConferenceCommand.Place place => new(_madeBy is null || place.Media == _media ? null : new ConferenceEvent.Placed(place.Media)),
         DeleteCommand delete => Delete(delete),
@@ -97,7 +97,7 @@ internal sealed class Conference : IRoomRules
         else TakeIn(happened, seq);
         return happened switch
         {
-            ConferenceEvent.Scheduled => isMove ? [] : [.. _people.Keys.Select(Listed)],
+            ConferenceEvent.Scheduled => isMove ? [] : [.. _people.All.Select(person => Listed(person.Name))],
             ConferenceEvent.Did { Act: ConferenceAct.Invite } did => [new MemberChange(did.Whom, 0)],
             ConferenceEvent.Did { Act: ConferenceAct.End } => [MemberChange.Gone("")],
             ConferenceEvent.Did { Act: ConferenceAct.Remove or ConferenceAct.Host or ConferenceAct.Unhost } did => [Listed(did.Whom)],
@@ -108,7 +108,9 @@ internal sealed class Conference : IRoomRules
     }
 
     /// <summary>Whoever is in it or hosts it finds it among his own.</summary>
-    private MemberChange Listed(string user) => Of(user) is var person && (person.Standing == PersonStanding.Here || person.IsHost) ? new MemberChange(user, person.Since, person.IsHost ? RoomRole.Owner : RoomRole.Member) : MemberChange.Gone(user);
+    private MemberChange Listed(string user) => Of(user) is var person && (person.Standing == PersonStanding.Here || person.IsHost)
+        ? new MemberChange(user, person.Since, person.IsHost ? RoomRole.Owner : RoomRole.Member)
+        : MemberChange.Gone(user);
 
     private void TakeIn(RoomEvent happened, long seq)
     {
@@ -117,24 +119,25 @@ internal sealed class Conference : IRoomRules
             case ConferenceEvent.Scheduled(var user, var plan):
                 if (_hasEnded) Reopen(seq);
                 (_madeBy, _plan) = (user, plan);
-                Set(new Person(user, PersonStanding.Welcome, seq, IsHost: true));
+                _people.Set(new Person(user, PersonStanding.Welcome, seq, IsHost: true));
                 break;
             case CreatedEvent created:
                 _madeBy = created.User;
-                Set(new Person(created.User, PersonStanding.Here, seq, IsHost: true, IsAttended: created.IsAttended)
+                _people.Set(new Person(created.User, PersonStanding.Here, seq, IsHost: true, IsAttended: created.IsAttended)
                 { Device = created.Device, IsAdmin = created.IsAdmin });
                 break;
             case JoinedEvent joined:
-                Set(LetIn(Of(joined.User), seq).As(PersonStanding.Here, seq) with { IsAttended = joined.IsAttended, Device = joined.Device, IsAdmin = joined.IsAdmin });
+                _people.Set(LetIn(Of(joined.User), seq).As(PersonStanding.Here, seq) with { IsAttended = joined.IsAttended, Device = joined.Device, IsAdmin = joined.IsAdmin });
                 break;
-            case ConferenceEvent.Waits(var user):
-                Set(Of(user).As(PersonStanding.Waiting, seq));
+            case ConferenceEvent.Waits waits:
+                _people.Set(Of(waits.User).As(PersonStanding.Waiting, seq) with { IsGuest = waits.IsGuest });
                 break;
             case LeftEvent(var user) when Of(user) is { Standing: PersonStanding.Waiting, IsHost: false }:
-                Forget(user);
+                _people.Forget(user);
                 break;
-            case LeftEvent(var user):
-                Set(Of(user).As(PersonStanding.Welcome, seq));
+            case LeftEvent left:
+                _people.Set(Of(left.User).As(Of(left.User).IsGuest && !left.IsReplaced ? PersonStanding.None : PersonStanding.Welcome, seq));
+                if (Members == 0 && !left.IsReplaced) ForgetAdmittedGuests();
                 break;
             case ConferenceEvent.Did did:
                 Apply(did, seq);
@@ -161,36 +164,44 @@ internal sealed class Conference : IRoomRules
         _isPinned = state.IsPinned;
         _meetingFrom = state.MeetingFrom;
         _linkGeneration = state.LinkGeneration;
-        foreach (var person in state.People) Set(person);
+        foreach (var person in state.People) _people.Set(person);
     }
 
     private static RoomDecision Refuse(RoomRefusal why) => new(null, why);
 
-    private ConferenceState State() => new(_madeBy!, _plan, _isStarted, _isLocked, _hasEnded, [.. _people.Values.OrderBy(p => p.Since)], _media)
+    private ConferenceState State() => new(_madeBy!, _plan, _isStarted, _isLocked, _hasEnded, [.. _people.All.OrderBy(p => p.Since)], _media)
     { IsPinned = _isPinned, MeetingFrom = _meetingFrom, LinkGeneration = _linkGeneration };
 
-    private Person Of(string user) => _people.GetValueOrDefault(user) ?? new Person(user);
+    private Person Of(string user) => _people.Find(user) ?? new Person(user);
 
-    private static Person LetIn(Person person, long seq) => person.Standing == PersonStanding.Waiting ? person with { ReadsFrom = seq } : person;
+    /// <summary>Behind a lobby, one who needed no admission reads from their first join on.</summary>
+    private Person LetIn(Person person, long seq) =>
+        person.Standing == PersonStanding.Waiting || (_plan.HasLobby && person.ReadsFrom == 0 && person.Name != _madeBy) ? person with { ReadsFrom = seq } : person;
 
     private bool Leads(RoomCommand command) => _madeBy is not null && (command.IsAdmin || Of(command.User).IsHost);
 
     /// <summary>Only the hosts carry over into the next meeting.</summary>
     private void Reopen(long seq)
     {
-        var hosts = _people.Values.Where(person => person.IsHost).Select(host => host.Name).ToList();
+        var hosts = _people.All.Where(person => person.IsHost).Select(host => host.Name).ToList();
         _people.Clear();
-        foreach (var host in hosts) Set(new Person(host, PersonStanding.Welcome, seq, IsHost: true));
+        foreach (var host in hosts) _people.Set(new Person(host, PersonStanding.Welcome, seq, IsHost: true));
         _meetingFrom = seq;
         _hasEnded = _isStarted = _isLocked = _isPinned = false;
+    }
+
+    /// <summary>An admission holds for one stay, and only while somebody is there.</summary>
+    private void ForgetAdmittedGuests()
+    {
+        foreach (var guest in _people.All.Where(person => person is { IsGuest: true, Standing: PersonStanding.Welcome }).ToList()) _people.Forget(guest.Name);
     }
 
     private RoomDecision Join(JoinCommand join, long nowUnixMs)
     {
         if (_madeBy is null) return new(new CreatedEvent(join.User) { IsAttended = join.IsAttended, Device = join.Device, IsAdmin = join.IsAdmin });
         var person = Of(join.User);
-        var isStranger = person.Standing is PersonStanding.None or PersonStanding.Waiting && !Leads(join);
-        var hasLobby = _plan.HasLobby || join.GuestLink is not null;
+        var isGuest = join.GuestLink is not null;
+        var isStranger = (person.Standing is PersonStanding.None or PersonStanding.Waiting && !Leads(join)) || (isGuest && !person.IsGuest);
         var isOpen = _isStarted || _plan.Starts is not { } starts || nowUnixMs >= starts.ToUnixTimeMilliseconds();
         return person.Standing switch
         {
@@ -199,7 +210,7 @@ internal sealed class Conference : IRoomRules
             PersonStanding.Here => new(null, KnownSeq: person.Since),
             PersonStanding.Removed when !join.IsAdmin => Refuse(RoomRefusal.Removed),
             _ when isStranger && _isLocked => Refuse(RoomRefusal.Locked),
-            _ when isStranger && (hasLobby || !isOpen) => Wait(person, hasLobby),
+            _ when isStranger && (_plan.HasLobby || isGuest || !isOpen) => Wait(person, isGuest),
             _ when Members >= (Leads(join) ? PeopleMax + HostsBeyondMax : _plan.PeopleMax) => Refuse(RoomRefusal.RoomFull),
             _ => Admit(join, person),
         };
@@ -214,11 +225,11 @@ internal sealed class Conference : IRoomRules
     }
 
     /// <summary>No participant takes over from an absent host: the lobby is there to keep that choice with the hosts.</summary>
-    private RoomDecision Wait(Person person, bool hasLobby) => person.Standing != PersonStanding.Waiting && _waiting >= WaitingMax
+    private RoomDecision Wait(Person person, bool isGuest) => person.Standing != PersonStanding.Waiting && _people.Waiting >= WaitingMax
         ? Refuse(RoomRefusal.RoomFull)
-        : new(person.Standing == PersonStanding.Waiting ? null : new ConferenceEvent.Waits(person.Name), RoomRefusal.Waiting)
+        : new(person.Standing == PersonStanding.Waiting ? null : new ConferenceEvent.Waits(person.Name) { IsGuest = isGuest }, RoomRefusal.Waiting)
         {
-            IsHostAway = hasLobby && !_people.Values.Any(other => other is { IsHost: true, Standing: PersonStanding.Here }),
+            IsHostAway = (_plan.HasLobby || isGuest) && !_people.All.Any(other => other is { IsHost: true, Standing: PersonStanding.Here }),
         };
 
     private RoomDecision Delete(DeleteCommand delete) =>
@@ -251,8 +262,9 @@ internal sealed class Conference : IRoomRules
             ConferenceAct.Unpin => (RoomRefusal.None, _isPinned),
             ConferenceAct.Admit => (whom.Standing is PersonStanding.Waiting or PersonStanding.Removed ? RoomRefusal.None : RoomRefusal.NobodyThere, true),
             ConferenceAct.Invite => (RoomRefusal.None, whom.Standing != PersonStanding.Here && !whom.IsHost),
-            ConferenceAct.Remove or ConferenceAct.Unhost when whom.IsHost && _people.Values.Count(p => p.IsHost) == 1 => (RoomRefusal.LastHost, false),
+            ConferenceAct.Remove or ConferenceAct.Unhost when whom.IsHost && _people.All.Count(p => p.IsHost) == 1 => (RoomRefusal.LastHost, false),
             ConferenceAct.Remove => (whom.Standing is PersonStanding.None or PersonStanding.Removed ? RoomRefusal.NobodyThere : RoomRefusal.None, true),
+            ConferenceAct.Host when whom.IsGuest => (RoomRefusal.NotAllowed, false),
             ConferenceAct.Host => (whom.Standing is PersonStanding.None or PersonStanding.Removed ? RoomRefusal.NobodyThere : RoomRefusal.None, !whom.IsHost),
             ConferenceAct.Unhost => (whom.Standing == PersonStanding.None ? RoomRefusal.NobodyThere : RoomRefusal.None, whom.IsHost),
             _ when !isHere => (isHimself ? RoomRefusal.NotInRoom : RoomRefusal.NobodyThere, false),
@@ -280,10 +292,11 @@ internal sealed class Conference : IRoomRules
                 break;
             case ConferenceAct.End:
                 _hasEnded = true;
-                foreach (var person in _people.Values.Where(p => p.Standing != PersonStanding.Removed).ToList())
+                foreach (var person in _people.All.Where(p => p.Standing != PersonStanding.Removed).ToList())
                 {
+                    var mayRead = person.IsGuest ? person.Standing == PersonStanding.Here : person.Standing != PersonStanding.Waiting;
                     var after = person.Standing == PersonStanding.Welcome ? person : person.As(PersonStanding.Welcome, seq);
-                    Set(after with { ReadsFrom = ReadsFrom(person.Name), ReadsAfterEnd = person.Standing != PersonStanding.Waiting });
+                    _people.Set(after with { ReadsFrom = ReadsFrom(person.Name), ReadsAfterEnd = mayRead });
                 }
                 break;
             case ConferenceAct.Lock or ConferenceAct.Unlock:
@@ -295,49 +308,28 @@ internal sealed class Conference : IRoomRules
             case ConferenceAct.RevokeLinks:
                 _linkGeneration = seq;
                 break;
-            case ConferenceAct.Admit:
-            case ConferenceAct.Invite when whom.Standing != PersonStanding.Welcome:
-                Set((_plan.HasLobby ? whom with { ReadsFrom = seq } : LetIn(whom, seq)).As(PersonStanding.Welcome, seq));
+            case ConferenceAct.Invite when whom.Standing == PersonStanding.Welcome:
+                _people.Set(whom with { IsInvited = true });
+                break;
+            case ConferenceAct.Admit or ConferenceAct.Invite:
+                var admitted = _plan.HasLobby || whom.IsGuest ? whom with { ReadsFrom = seq } : LetIn(whom, seq);
+                _people.Set(admitted.As(PersonStanding.Welcome, seq) with { IsInvited = did.Act == ConferenceAct.Invite });
                 break;
             case ConferenceAct.Remove:
-                Set(whom.As(PersonStanding.Removed, seq));
+                _people.Set(whom.As(PersonStanding.Removed, seq));
                 break;
             case ConferenceAct.Host or ConferenceAct.Unhost:
-                Set(whom with { IsHost = did.Act == ConferenceAct.Host });
+                _people.Set(whom with { IsHost = did.Act == ConferenceAct.Host });
                 break;
             case ConferenceAct.Mute or ConferenceAct.Unmute:
-                Set(whom with { IsMuted = did.Act == ConferenceAct.Mute });
+                _people.Set(whom with { IsMuted = did.Act == ConferenceAct.Mute });
                 break;
             case ConferenceAct.Hand or ConferenceAct.Unhand:
-                Set(whom with { HasHandUp = did.Act == ConferenceAct.Hand });
+                _people.Set(whom with { HasHandUp = did.Act == ConferenceAct.Hand });
                 break;
             case ConferenceAct.Send:
-                Set(whom with { Sends = did.Sends });
+                _people.Set(whom with { Sends = did.Sends });
                 break;
         }
     }
-
-    private void Set(Person person)
-    {
-        if (!_people.ContainsKey(person.Name) && _people.Count >= KnownMax) ForgetOne();
-        Count(Of(person.Name), -1);
-        _people[person.Name] = person;
-        Count(person, +1);
-    }
-
-    private void Forget(string user)
-    {
-        Count(Of(user), -1);
-        _people.Remove(user);
-    }
-
-    private void Count(Person person, int by)
-    {
-        if (person.Standing == PersonStanding.Here) Members += by;
-        if (person.Standing == PersonStanding.Waiting) _waiting += by;
-    }
-
-    /// <summary>At most 2,100 are here or wait, so there is always one; a host is the last to be forgotten.</summary>
-    private void ForgetOne() =>
-        Forget(_people.Values.Where(p => p.Standing is PersonStanding.Welcome or PersonStanding.Removed).OrderBy(p => p.IsHost).ThenBy(p => p.Since).First().Name);
 }

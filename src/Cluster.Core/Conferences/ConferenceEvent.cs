@@ -14,6 +14,9 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
     /// <summary>The user waits to be let in.</summary>
     public sealed record Waits(string User) : ConferenceEvent(User)
     {
+        /// <inheritdoc cref="Person.IsGuest" />
+        public bool IsGuest { get; init; }
+
         public override string Kind => "waits";
     }
 

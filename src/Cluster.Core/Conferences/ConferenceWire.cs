@@ -33,7 +33,7 @@ internal sealed class ConferenceWire : IRoomCodec
             "conference.scheduled.v1",
             scheduled => new() { Plan = ToWire(scheduled.Plan).ToByteString() },
             wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan))));
-        codecs.Event<ConferenceEvent.Waits>("conference.waits.v1", _ => new(), wire => new(wire.User));
+        codecs.Event<ConferenceEvent.Waits>("conference.waits.v1", waits => new() { Off = waits.IsGuest }, wire => new(wire.User) { IsGuest = wire.Off });
         codecs.Event<ConferenceEvent.Did>(
             "conference.did.v1",
             did => new() { Deed = ToWire(did.Act, did.Whom, did.Sends).ToByteString() },
@@ -97,6 +97,8 @@ internal sealed class ConferenceWire : IRoomCodec
                 IsAdmin = person.IsAdmin,
                 ComesMuted = person.ComesMuted,
                 ReadsAfterEnd = person.ReadsAfterEnd,
+                IsGuest = person.IsGuest,
+                IsInvited = person.IsInvited,
             });
         }
         return wire;
@@ -120,5 +122,7 @@ internal sealed class ConferenceWire : IRoomCodec
             IsAdmin = wire.IsAdmin,
             ComesMuted = wire.ComesMuted,
             ReadsAfterEnd = wire.ReadsAfterEnd,
+            IsGuest = wire.IsGuest,
+            IsInvited = wire.IsInvited,
         };
 }

@@ -40,6 +40,12 @@ internal sealed record Person(
     /// <summary>Joined as an administrator, whom only administrators remove.</summary>
     public bool IsAdmin { get; init; }
 
+    /// <summary>Came by a guest link: is never a host, and has to be admitted for each stay.</summary>
+    public bool IsGuest { get; init; }
+
+    /// <summary>Has an invitation, which a join or a leave takes out of their list.</summary>
+    public bool IsInvited { get; init; }
+
     /// <summary>Was muted when they left, and is muted again when they come back.</summary>
     public bool ComesMuted { get; init; }
 
@@ -50,6 +56,7 @@ internal sealed record Person(
     public Person As(PersonStanding standing, long since) => new(Name, standing, since, IsHost && standing != PersonStanding.Removed)
     {
         ReadsFrom = ReadsFrom,
+        IsGuest = IsGuest,
         ComesMuted = standing != PersonStanding.Here && (IsMuted || ComesMuted),
     };
 }

@@ -34,7 +34,7 @@ internal sealed class OwnRooms
                 SELECT sequence_number FROM {journal} WHERE persistence_id = m.room AND sequence_number >= m.read_to AND created >= @oldest
                 ORDER BY sequence_number LIMIT 1)
             LEFT JOIN {store.Table(RoomSchema.Hidden)} x ON x.user_name = m.user_name AND x.room = m.room
-            WHERE m.user_name = @user AND (x.up_to IS NULL OR x.up_to < h.sequence_number)
+            WHERE m.user_name = @user AND (@withHidden OR x.up_to IS NULL OR x.up_to < h.sequence_number)
             ORDER BY m.since > 0 DESC, h.created DESC, m.room LIMIT {RoomsMax + 1} OFFSET @skip
             """;
         _joined = $"SELECT room, since FROM {members} WHERE user_name = @user AND since > 0 LIMIT {SearchedMax}";
@@ -44,8 +44,8 @@ internal sealed class OwnRooms
     /// <summary>A person's rooms and conferences, and those that they are invited to.</summary>
     /// <returns>Memberships first, so that invitations never displace them, each by activity. One more than a page if there are more.</returns>
     /// <exception cref="DbException">The store does not answer.</exception>
-    public Task<List<OwnRoom>> OfAsync(string user, long skip = 0) =>
-        _reader.ReadAsync(new StoreStatement(_rooms, ("user", user), ("oldest", _oldest()), ("skip", skip)), Room);
+    public Task<List<OwnRoom>> OfAsync(string user, long skip = 0, bool withHidden = false) =>
+        _reader.ReadAsync(new StoreStatement(_rooms, ("user", user), ("oldest", _oldest()), ("skip", skip), ("withHidden", withHidden)), Room);
 
     /// <summary>The chat rooms of which a user is a member, by the ids of their journals, each with the first event that the user may read.</summary>
     /// <exception cref="DbException">The store does not answer.</exception>

@@ -60,7 +60,7 @@ internal abstract partial class RoomActor
             now = now with { Mark = 0 };
         }
         var rewrite = _journal.Rows.Rewrite(_room, changed.Of, now);
-        return changed is DeletedEvent && message.Event is SaidEvent said
+        return changed is DeletedEvent && message.Event is SaidEvent { Files.Count: > 0 } said
             ? stored with { Beside = [rewrite, _journal.Files.Delete(_room, changed.Of)], Dropped = said.Files }
             : stored with { Beside = [rewrite] };
     }

@@ -8,6 +8,9 @@ internal sealed class IndexTables(StoreAddress store)
     /// <summary>The <c>rebuild_at</c> of a segment that is to be rebuilt now.</summary>
     public const int AtOnce = 1;
 
+    /// <summary>The <c>rebuild_at</c> of a segment that is to be rebuilt when the running erasure has passed all rows.</summary>
+    public const int Held = -1;
+
     /// <summary>One row: <c>version</c> fences writers, and <c>seen</c> is the position up to which edits and deletions are noted.</summary>
     public string State { get; } = store.Table("ac_search_state");
 
@@ -49,13 +52,22 @@ internal sealed class IndexTables(StoreAddress store)
             IsDue = row.GetBoolean(8),
         });
 
-    /// <summary>Has the segments of a range rebuilt now, and fences off one that is being built from the rows as they were.</summary>
-    public StoreStatement[] Outdate(long first, long last) =>
+    /// <summary>Marks the segments of a range, and what replaces them. Beyond the index it fences off a segment that is being built.</summary>
+    public StoreStatement[] Hold(long first, long last) =>
     [
-        new($"UPDATE {State} SET version = version + 1"),
-        new($"UPDATE {Segments} SET rebuild_at = {AtOnce} WHERE last_position >= @first AND after_position < @last", ("first", first), ("last", last)),
+        new(
+            $"""
+            UPDATE {State}
+            SET version = version + CASE WHEN @last > (SELECT coalesce(max(last_position), 0) FROM {Segments} WHERE live = 1) THEN 1 ELSE 0 END
+            """,
+            ("last", last)),
+        new($"UPDATE {Segments} SET rebuild_at = {Held} WHERE last_position >= @first AND after_position < @last", ("first", first), ("last", last)),
     ];
 
-    /// <summary>Counts the segments that <see cref="Outdate"/> has marked and that are still stored.</summary>
+    /// <summary>Has the marked segments rebuilt now, and fences off one that is being built from the rows as they were.</summary>
+    public StoreStatement[] Release =>
+        [new($"UPDATE {State} SET version = version + 1"), new($"UPDATE {Segments} SET rebuild_at = {AtOnce} WHERE rebuild_at = {Held}")];
+
+    /// <summary>Counts the segments that <see cref="Release"/> has marked and that are still stored.</summary>
     public string CountOutdated => $"SELECT count(*) FROM {Segments} WHERE rebuild_at = {AtOnce}";
 }

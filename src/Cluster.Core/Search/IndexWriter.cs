@@ -54,7 +54,14 @@ internal sealed class IndexWriter(StoreAddress store) : IAsyncDisposable
             new($"UPDATE {_tables.Segments} SET live = 0 WHERE id = @id", ("id", old.Id)),
             new($"DELETE FROM {_tables.Edits} WHERE position > @after AND position <= @last", ("after", old.After), ("last", old.Last)),
         ]),
-        .. written.Select(segment => new StoreStatement($"UPDATE {_tables.Segments} SET live = 1 WHERE id = @id", ("id", segment.Id))),
+        .. written.Select(segment => new StoreStatement(
+            $"""
+            UPDATE {_tables.Segments} SET live = 1, rebuild_at = (
+                SELECT coalesce(min(rebuild_at), 0) FROM {_tables.Segments}
+                WHERE rebuild_at = {IndexTables.Held} AND last_position > @after AND after_position < @last)
+            WHERE id = @id
+            """,
+            ("id", segment.Id), ("after", segment.After), ("last", segment.Last))),
         new($"UPDATE {_tables.State} SET seen = @seen", ("seen", seen)),
     ]);
 

@@ -46,6 +46,19 @@ internal sealed class MessageRows(StoreAddress store, StoreReader reader)
     public Task<long> PositionAsync(string id, long seq) => NumberAsync(
         $"SELECT ordering FROM {_journal} WHERE persistence_id = @id AND sequence_number >= @seq ORDER BY sequence_number LIMIT 1", ("id", id), ("seq", seq));
 
+    /// <summary>The positions of some events of a room, as far as they are still there.</summary>
+    public async Task<List<(long Seq, long Position)>> PositionsAsync(string id, IEnumerable<long> seqs)
+    {
+        List<(long, long)> found = [];
+        foreach (var some in seqs.Distinct().Chunk(1_000))
+        {
+            var sql = $"SELECT sequence_number, ordering FROM {_journal} WHERE persistence_id = @id AND sequence_number IN ({string.Join(',', some)})";
+            found.AddRange(await reader.ReadAsync(new StoreStatement(sql, ("id", id)), row => (row.GetInt64(0), row.GetInt64(1))).ConfigureAwait(false));
+        }
+
+        return found;
+    }
+
     /// <summary>The edits and deletions in a range.</summary>
     public Task<List<(string Id, ChangedEvent? Change)>> ChangesAsync(long after, long last) => reader.ReadAsync(
         new StoreStatement(

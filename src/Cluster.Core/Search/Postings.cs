@@ -1,5 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace ActorCluster.Search;
 
@@ -18,35 +20,60 @@ internal struct Postings
     private int _length;
     private long _last;
 
-    /// <summary>The offsets of a key in a part; none if it is not there.</summary>
-    public static List<long> Read(byte[] part, uint key) => Read(part, listed => listed == key);
-
-    /// <summary>The offsets of all wanted keys, list after list.</summary>
-    public static List<long> Read(ReadOnlySpan<byte> part, Func<uint, bool> isWanted)
+    /// <summary>The list of a key in a part; empty if it is not there.</summary>
+    public static ReadOnlyMemory<byte> Find(ReadOnlyMemory<byte> part, uint key)
     {
-        List<long> offsets = [];
         while (!part.IsEmpty)
         {
-            var list = part.Slice(HeadBytes, BinaryPrimitives.ReadInt32LittleEndian(part[sizeof(uint)..]));
-            if (isWanted(BinaryPrimitives.ReadUInt32LittleEndian(part))) Decode(list, offsets);
+            var list = part.Slice(HeadBytes, BinaryPrimitives.ReadInt32LittleEndian(part.Span[sizeof(uint)..]));
+            if (BinaryPrimitives.ReadUInt32LittleEndian(part.Span) == key) return list;
             part = part[(HeadBytes + list.Length)..];
         }
 
+        return default;
+    }
+
+    /// <summary>Keeps those of some ascending offsets that a list has too. Null stands for all offsets.</summary>
+    public static List<long> Narrow(List<long>? offsets, ReadOnlySpan<byte> list)
+    {
+        var (at, listed, kept) = (0, 0L, 0);
+        if (offsets is null)
+        {
+            offsets = new(list.Length);
+            while (at < list.Length) offsets.Add(listed += Next(list, ref at));
+            return offsets;
+        }
+
+        var span = CollectionsMarshal.AsSpan(offsets);
+        foreach (var offset in span)
+        {
+            while (listed < offset && at < list.Length) listed += Next(list, ref at);
+            if (listed == offset) span[kept++] = offset;
+        }
+
+        CollectionsMarshal.SetCount(offsets, kept);
         return offsets;
     }
 
-    /// <summary>The offsets that two ascending lists share.</summary>
-    public static List<long> Intersect(List<long> one, List<long> other)
+    /// <summary>Those of some offsets that are in a list of one of the keys, in any order. Null stands for all offsets.</summary>
+    public static List<long> InAny(ReadOnlySpan<byte> part, HashSet<uint> keys, List<long>? offsets)
     {
-        List<long> both = [];
-        for (int i = 0, k = 0; i < one.Count && k < other.Count;)
+        var wanted = offsets?.ToHashSet();
+        List<long> found = [];
+        while (!part.IsEmpty)
         {
-            if (one[i] == other[k]) both.Add(one[i]);
-            if (one[i] <= other[k]) i++;
-            else k++;
+            var list = part.Slice(HeadBytes, BinaryPrimitives.ReadInt32LittleEndian(part[sizeof(uint)..]));
+            var isOfAKey = keys.Contains(BinaryPrimitives.ReadUInt32LittleEndian(part));
+            for (var (at, listed) = (0, 0L); isOfAKey && at < list.Length;)
+            {
+                listed += Next(list, ref at);
+                if (wanted is null || wanted.Contains(listed)) found.Add(listed);
+            }
+
+            part = part[(HeadBytes + list.Length)..];
         }
 
-        return both;
+        return found;
     }
 
     /// <summary>Appends an offset above 0, unless it is the last one again. Returns by how many bytes the list has grown.</summary>
@@ -71,14 +98,15 @@ internal struct Postings
         part.Write(_bytes.AsSpan(0, _length));
     }
 
-    private static void Decode(ReadOnlySpan<byte> list, List<long> offsets)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static long Next(ReadOnlySpan<byte> list, ref int at)
     {
-        var (offset, shift) = (0L, 0);
-        foreach (var piece in list)
+        var distance = 0L;
+        for (var shift = 0; ; shift += 7)
         {
-            offset += (long)(piece & 0x7f) << shift;
-            shift = piece < 0x80 ? 0 : shift + 7;
-            if (shift == 0) offsets.Add(offset);
+            var piece = list[at++];
+            distance |= (long)(piece & 0x7f) << shift;
+            if (piece < 0x80) return distance;
         }
     }
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Search;
@@ -42,7 +43,7 @@ internal sealed class SearchIndexer : IAsyncDisposable
         var segments = await _tables.LiveAsync(_reader).ConfigureAwait(false);
         var settled = await SettledAsync(stop).ConfigureAwait(false);
         Backlog = Math.Max(0, settled - (segments.LastOrDefault()?.Last ?? 0));
-        if (segments.Count > 0 && (seen, settled) != _noted) await NoteChangesAsync(seen, settled, segments[^1].Last, stop).ConfigureAwait(false);
+        if (segments.Count > 0 && (seen, settled) != _noted) await NoteChangesAsync(seen, settled, segments, stop).ConfigureAwait(false);
         _noted = (seen, settled);
 
         var outdated = segments.Find(segment => segment.IsDue) ?? await ShrunkenAsync(segments).ConfigureAwait(false);
@@ -87,19 +88,22 @@ internal sealed class SearchIndexer : IAsyncDisposable
         Task<List<string>> WritersAsync() => JournalPositions.WritersAsync(_store, _reader);
     }
 
-    private async Task NoteChangesAsync(long seen, long settled, long indexed, CancellationToken stop)
+    private async Task NoteChangesAsync(long seen, long settled, List<Segment> segments, CancellationToken stop)
     {
         while (seen < settled)
         {
             var last = Math.Min(settled, seen + _sizes.Full);
             List<(long Position, bool IsEdit)> changes = [];
-            foreach (var (id, change) in await _rows.ChangesAsync(seen, last).ConfigureAwait(false))
+            foreach (var room in (await _rows.ChangesAsync(seen, last).ConfigureAwait(false)).GroupBy(row => row.Id, row => row.Change))
             {
                 stop.ThrowIfCancellationRequested();
-                if (change is not null && await _rows.PositionAsync(id, change.Of).ConfigureAwait(false) is var position && position <= indexed)
-                    changes.Add((position, change is Rooms.EditedEvent));
+                var edited = room.OfType<EditedEvent>().Select(edit => edit.Of).ToHashSet();
+                var rows = await _rows.PositionsAsync(room.Key, room.OfType<ChangedEvent>().Select(change => change.Of)).ConfigureAwait(false);
+                changes.AddRange(rows.Where(row => row.Position <= segments[^1].Last).Select(row => (row.Position, edited.Contains(row.Seq))));
             }
 
+            // One deletion is enough to have its segment rebuilt.
+            changes = [.. changes.DistinctBy(change => change.IsEdit ? change.Position : ~segments.FindIndex(segment => change.Position <= segment.Last))];
             var commits = changes.Chunk(ChangesPerCommit).ToList();
             foreach (var some in commits) await _writer.NoteAsync(some, some == commits[^1] ? last : seen, _sizes.RebuildAfter).ConfigureAwait(false);
             seen = last;

@@ -19,8 +19,9 @@ namespace ActorCluster.UserData;
 internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal journal, JournalStore writer)
 {
     private const int RoomsAtOnce = 64;
+    private const int AttemptsMax = 3;
     private const int RowsPerCommit = 200;
-    private static readonly TimeSpan s_indexPause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(250);
 
     private readonly string _user = erasure.User;
     private readonly StoreAddress _store = journal.Store;
@@ -40,16 +41,18 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
             await EraseAsync(found, stop).ConfigureAwait(false);
             var messages = found.Count(row => row.Stored.Event is SaidEvent { IsDeleted: false } said && said.User == _user);
             var changed = found.FindAll(row => row.Stored.Event is SaidEvent said && said.User == _user);
-            StoreStatement[] outdate = changed.Count > 0 ? _index.Outdate(changed[0].Position, changed[^1].Position) : [];
-            await WriteAsync([.. outdate, _table.Advance(erasure, reached, messages)], stop).ConfigureAwait(false);
+            StoreStatement[] held = changed.Count > 0 ? _index.Hold(changed[0].Position, changed[^1].Position) : [];
+            await WriteAsync([.. held, _table.Advance(erasure, reached, messages)], stop).ConfigureAwait(false);
             position = reached;
         }
 
+        await WriteAsync(_index.Release, stop).ConfigureAwait(false);
         await LeaveAsync(stop).ConfigureAwait(false); // The deletions have brought hidden conversations back.
         await ForgetAsync(stop).ConfigureAwait(false);
         while (await line.ReadAsync(db => db.CountAsync(_index.CountOutdated)).ConfigureAwait(false) > 0)
-            await Task.Delay(s_indexPause, stop).ConfigureAwait(false);
+            await Task.Delay(s_pause, stop).ConfigureAwait(false);
         var remains = await line.ReadAsync(db => FormerTables.AdviceAsync(db, _store)).ConfigureAwait(false);
+        if (rows.Damaged > 0) remains = $"Damaged rows of the journal that name the user were left as they are: {rows.Damaged}. {remains}".Trim();
         await WriteAsync([_table.Finish(erasure, remains)], stop).ConfigureAwait(false);
     }
 
@@ -87,7 +90,11 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
         if (Erased.Of(row.Stored, _user) is not { } left) yield break;
         // Before the row, which is all that tells of it: the two may fall into different commits.
         if (Erased.TopicOf(row.Stored.Event) is { Length: > 0 } topic)
-            yield return new($"UPDATE {_store.Table(RoomSchema.Titles)} SET topic = '' WHERE room = @room AND topic = @topic", ("room", RoomJournal.IdOf(row.Room)), ("topic", topic));
+        {
+            yield return new(
+                $"UPDATE {_store.Table(RoomSchema.Titles)} SET topic = '' WHERE room = @room AND topic = @topic",
+                ("room", RoomJournal.IdOf(row.Room)), ("topic", topic));
+        }
 
         // Only as it was read: it must not bring back a text that somebody has deleted since.
         yield return new(
@@ -117,11 +124,17 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
     }
 
     /// <summary>False if the room refuses for good.</summary>
-    private async Task<bool> TryAsync(string room, RoomCommand command, CancellationToken stop)
+    private async Task<bool> TryAsync(string room, RoomCommand command, CancellationToken stop, int attempt = 1)
     {
         try
         {
             return (await _calls.CommandAsync(room, command, once: null, stop).ConfigureAwait(false)).Refusal == RoomRefusal.None;
+        }
+        catch (ChatRoomException cause) when (cause.IsTransient && attempt < AttemptsMax)
+        {
+            // Many shards may be waiting for a node. One slow room does not make all others begin again.
+            await Task.Delay(s_pause, stop).ConfigureAwait(false);
+            return await TryAsync(room, command, stop, attempt + 1).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is ChatRoomException { IsTransient: false } or InvalidOperationException or ArgumentException)
         {

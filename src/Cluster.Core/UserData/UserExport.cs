@@ -70,9 +70,12 @@ internal sealed class UserExport(string user, RoomJournal journal)
             if (status.SeenUnixMs > 0) json.WriteString("lastSeen", DateTimeOffset.FromUnixTimeMilliseconds(status.SeenUnixMs));
         }
 
-        WriteTexts(json, "blocked", await journal.Conversations.BlockedByAsync(user).ConfigureAwait(false));
+        json.WriteStartArray("blocked");
+        for (var after = ""; await journal.Conversations.BlockedByAsync(user, after: after).ConfigureAwait(false) is [.., var last] some; after = last)
+            some.ForEach(json.WriteStringValue);
+        json.WriteEndArray();
         json.WriteStartArray("rooms");
-        for (var skip = 0; await journal.Lists.OfAsync(user, skip).ConfigureAwait(false) is { Count: > 0 } rooms; skip += rooms.Count)
+        for (var skip = 0; await journal.Lists.OfAsync(user, skip, withHidden: true).ConfigureAwait(false) is { Count: > 0 } rooms; skip += rooms.Count)
         {
             foreach (var room in rooms)
             {
@@ -114,6 +117,8 @@ internal sealed class UserExport(string user, RoomJournal journal)
         json.WriteString("at", entry.At);
         json.WriteString("kind", happened.Kind);
         if (entry.Act is { } act) json.WriteString("act", $"{act}");
+        if (entry.Whom.Length > 0) json.WriteString("whom", entry.Whom);
+        if (happened is CreatedEvent { Title.Length: > 0 } titled) json.WriteString("title", titled.Title);
         if (entry.Of > 0) json.WriteNumber("of", entry.Of);
         if (entry.IsOff) json.WriteBoolean(happened is SaidEvent ? "deleted" : "off", true);
         if ((happened is CreatedEvent created ? created.Topic : entry.Text) is { Length: > 0 } text) json.WriteString("text", text);

@@ -3,6 +3,7 @@ using System.Text;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
+using Google.Protobuf;
 
 namespace ActorCluster.UserData;
 
@@ -21,6 +22,9 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
     private const int RowsMax = 2_000;
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
+
+    /// <summary>How many rows with the user's id in their bytes could not be read.</summary>
+    public int Damaged { get; private set; }
 
     public static bool HasReacted(SaidEvent said, string user) => said.Reactions.Any(reaction => reaction.Users.Contains(user));
 
@@ -52,7 +56,17 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
     private UserRow? RowOf(DbDataReader row)
     {
         var bytes = row.GetFieldValue<byte[]>(4);
-        var stored = RoomWire.ReadEvent(row.GetString(3), bytes);
+        StoredEvent stored;
+        try
+        {
+            stored = RoomWire.ReadEvent(row.GetString(3), bytes);
+        }
+        catch (InvalidProtocolBufferException)
+        {
+            Damaged++;
+            return null;
+        }
+
         return stored.Event.User == user || (stored.Event is SaidEvent said && HasReacted(said, user))
             ? new UserRow(row.GetInt64(0), RoomJournal.RoomOf(row.GetString(1)), row.GetInt64(2), stored, bytes)
             : null;

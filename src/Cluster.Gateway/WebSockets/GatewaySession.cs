@@ -103,11 +103,11 @@ internal sealed partial class GatewaySession : IRoomSubscriber
     public void Dismiss(string code, string message) => _ = GoAwayAsync(ServerFrames.Bye(code, message), Farewell, atOnce: true);
 
     /// <summary>Dismisses the connection, and takes its user out of the conferences that it follows: their media would go on without it.</summary>
-    public void SignOut()
+    public void SignOut(string code = "SignedOut", string message = "This session was ended; sign in again.")
     {
         List<string> conferences;
         lock (_lock) conferences = [.. _rooms.Keys.Where(ConferenceKey.Is)];
-        Dismiss("SignedOut", "This session was ended; sign in again.");
+        Dismiss(code, message);
         // Should one fail, the conference drops the user when they have been without a connection for long enough.
         foreach (var room in conferences) _ = _host.ExecuteAsync(KeyOf(room)!, new LeaveCommand(User), new CommandId(NewClient(), 1), IRoomHost.Unordered);
     }
@@ -123,7 +123,10 @@ internal sealed partial class GatewaySession : IRoomSubscriber
         }
         if (_isClosing) return;
         if (Credentials.ExpiresAt is { } expiry && expiry <= _gateway.UtcNow)
-            Dismiss("Expired", "The sign-in has expired; connect again with new credentials.");
+        {
+            if (_caller.Guest is null) Dismiss("Expired", "The sign-in has expired; connect again with new credentials.");
+            else SignOut("Expired", "This guest link has expired. Ask a host for a new one.");
+        }
         if (_tokenAt != default && _gateway.SpreadMs is var spread && Math.Abs(spread - _spreadMs) > Math.Max(SpreadStepMs, _spreadMs / 2)) Answer(ServerFrames.Spread(_spreadMs = spread));
         if (!IsTooSlow(now)) return;
         _log.TooSlow(User);

@@ -241,7 +241,12 @@ export class ClusterClient {
   /** The raw commands of a conference. Use the class `Conference` instead. */
   conference(
     name: string,
-    listener: { onItems(items: Item[]): void; onEnded(code: ErrorCode, message: string): void; onRewound?(after: number): void },
+    listener: {
+      onItems(items: Item[]): void;
+      onEnded(code: ErrorCode, message: string): void;
+      onRewound?(after: number): void;
+      onClosed?(code: ErrorCode, message: string): void;
+    },
   ): Record<ConferenceCommand, (fields?: object) => Promise<unknown>>;
 }
 

@@ -387,6 +387,7 @@ export class ClusterClient {
     this.#timers.clear();
     for (const command of this.#session.end()) command.reject(this.#ended);
     this.#connecting?.reject(this.#ended);
+    for (const listener of this.#conferences.values()) queueMicrotask(() => listener.onClosed?.(code, message));
   }
 
   #after(ms, action) {

@@ -28,7 +28,7 @@ export interface ConferenceMedia {
   onStream: (user: string, kind: MediaKind, element: HTMLMediaElement | null) => void;
   onSpeaking: (users: Set<string>) => void;
   /** Why sending or receiving has failed for some seconds; null when it works again. */
-  onTrouble: (way: 'send' | 'receive', message: string | null) => void;
+  onTrouble: (way: 'send' | 'receive', message: string | null, code?: ErrorCode) => void;
   /** The browser plays no sound until the user acts. Show a button that calls `resume`. */
   onSoundBlocked: () => void;
   /** Whether the camera is sent in two sizes, so that others can receive the small one. True by default; set it before `send`. */
@@ -62,9 +62,11 @@ export class Conference {
   onChange: () => void;
   onMessage: (item: Message) => void;
   onDeleted: (seq: number) => void;
+  /** A host has muted the user. */
+  onMuted: () => void;
   /** The database was rolled back: the messages after `after` are gone. */
   onRewound: (after: number) => void;
-  /** The conference has ended, a host has removed the user, or the user has joined on another device. */
+  /** The conference has ended, a host has removed the user, the user has joined on another device, or the client has ended. */
   onEnded: (code: ErrorCode, message: string) => void;
 
   schedule(plan?: ConferencePlan): Promise<Sequenced>;

@@ -14,6 +14,7 @@ const LOBBY_PAUSE_MS = 1000;
 
 export class Conference {
   #calls;
+  #user;
   #early = [];
   #isIn = false;
   #wants = 0;
@@ -21,6 +22,7 @@ export class Conference {
   /** user: whose name it is that the server knows; the client's own by default. */
   constructor(client, name, user = client.user) {
     this.name = name;
+    this.#user = user;
     /** Sequence since which this user is in it: what was said before is in the history, what is said after it comes to onMessage. */
     this.since = 0;
     /** user: {muted, hand, media}, the earliest first. */
@@ -39,12 +41,15 @@ export class Conference {
     this.onMessage = () => {};
     /** (seq): that message of its chat was deleted. */
     this.onDeleted = () => {};
+    /** (): somebody else has muted this user. */
+    this.onMuted = () => {};
     /** (after): the server's database went back; messages after this sequence are gone. */
     this.onRewound = () => {};
-    /** (code, message): it ended, a host removed this user, or the user joined on another device. Whoever was away for too long comes back by himself. */
+    /** (code, message): it ended, a host removed this user, the user joined on another device, or the client has ended. Whoever was away for too long comes back by himself. */
     this.onEnded = () => {};
     this.#calls = client.conference(name, {
       onItems: items => this.#take(items), onEnded: (code, message) => this.#over(code, message), onRewound: after => this.#rewound(after),
+      onClosed: (code, message) => { if (this.#isIn) this.#over(code, message); },
     });
     /** What is sent and received (actor-cluster-media.js). */
     this.streams = new ConferenceMedia(this, this.#calls, user);
@@ -130,8 +135,10 @@ export class Conference {
       if (kind === 'created') this.hosts.add(user);
     } else if (kind === 'waits') this.waiting.add(user);
     else if (kind === 'left') this.#gone(user);
-    else if (kind === 'did') this.#did(act, whom, media);
-    else if (kind === 'placed') {
+    else if (kind === 'did') {
+      this.#did(act, whom, media);
+      if (act === 'mute' && whom === this.#user && user !== whom) this.onMuted();
+    } else if (kind === 'placed') {
       this.node = node;
       if (node) this.streams.begin();
       else this.streams.lose();

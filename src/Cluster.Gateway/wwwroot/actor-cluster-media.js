@@ -30,8 +30,8 @@ export class ConferenceMedia {
   #turn = 0;
   #leftBehind = null;
   #jobs = {
-    send: new Job(() => this.#send(), message => this.onTrouble('send', message)),
-    receive: new Job(() => this.#receive(), message => this.onTrouble('receive', message)),
+    send: new Job(() => this.#send(), (message, code) => this.onTrouble('send', message, code)),
+    receive: new Job(() => this.#receive(), (message, code) => this.onTrouble('receive', message, code)),
   };
   #listening = null;
   #sizes = new PictureSizes();
@@ -45,7 +45,7 @@ export class ConferenceMedia {
     this.onStream = () => {};
     /** (users): the set of those who speak now. */
     this.onSpeaking = () => {};
-    /** (way, message): why nothing can be sent, or received, for some seconds now; null when it can again. It is tried on by itself. */
+    /** (way, message, code): why nothing can be sent, or received, for some seconds now; null when it can again. It is tried on by itself. */
     this.onTrouble = () => {};
     /** (): the browser plays no sound until the user acts; call resume() from a click. */
     this.onSoundBlocked = () => {};
@@ -118,7 +118,7 @@ export class ConferenceMedia {
     const all = kind => others.filter(user => this.#sends(user, kind)).map(user => ({ user, kind }));
     const isMuted = ({ user }) => this.#conference.people.get(user).muted; // Last in line: who is not received is never heard to speak, and would never get a place.
     const cameras = all('camera');
-    for (const camera of cameras) if (this.#sizes.isSmall(this.#shown.get(keyOf(camera.user, 'camera'))?.element, cameras.length, performance.now())) camera.small = true;
+    for (const camera of cameras) if (this.#sizes.isSmall(this.#shown.get(keyOf(camera.user, 'camera'))?.element, cameras.length, performance.now(), globalThis.innerWidth)) camera.small = true;
     return [...all('audio').sort((a, b) => isMuted(a) - isMuted(b)).slice(0, VOICES_MAX), ...[...all('screen'), ...cameras].slice(0, PICTURES_MAX)];
   }
 
@@ -329,7 +329,7 @@ class Job {
         const isFinal = ['MediaRefused', 'NotInRoom', 'Ended', 'Removed', 'Disposed'].includes(error.code);
         if (!this.#isStopped && !(error instanceof StillMissing) && (isFinal || failures === TOLD_AFTER)) {
           this.#hasTold = true;
-          this.#tell(error.message);
+          this.#tell(error.message, error.code);
         }
         if (isFinal) continue;
         this.#isAsked = true;

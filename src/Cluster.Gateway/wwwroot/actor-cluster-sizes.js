@@ -1,7 +1,8 @@
 // Simulcast: the two sizes in which a camera is sent, and which of them a receiver asks for.
 
 const SMALL_SCALE = 3;
-const SMALL_BITS_PER_SECOND = 100_000;
+const SMALL_BITS_PER_SECOND = 60_000;
+const SMALL_FRAMES_PER_SECOND = 12;
 /** An element that is no wider, in CSS pixels, gets the small picture. */
 const SMALL_UP_TO = 360;
 /** With more cameras than this, one that is not on the page yet begins small. */
@@ -20,7 +21,7 @@ const LAST_PAUSE_MS = 240_000;
 export const cameraEncodings = (isSimulcast, scale) => (isSimulcast
   ? [
     { rid: 'h', scaleResolutionDownBy: scale },
-    { rid: 'l', scaleResolutionDownBy: scale * SMALL_SCALE, maxBitrate: SMALL_BITS_PER_SECOND, maxFramerate: 15 },
+    { rid: 'l', scaleResolutionDownBy: scale * SMALL_SCALE, maxBitrate: SMALL_BITS_PER_SECOND, maxFramerate: SMALL_FRAMES_PER_SECOND },
   ]
   : [{ scaleResolutionDownBy: scale }]);
 
@@ -33,11 +34,13 @@ export class PictureSizes {
    * @param {{isConnected: boolean, clientWidth: number} | undefined} element What shows the camera.
    * @param {number} cameras How many are received.
    * @param {number} now
+   * @param {number} [pageWidth] On a phone, a narrow element may be the main picture.
    */
-  isSmall(element, cameras, now) {
+  isSmall(element, cameras, now, pageWidth = Infinity) {
     if (now < this.#weakUntil) return true;
     if (!element) return cameras > LARGE_AT_FIRST_MAX;
-    return element.isConnected && element.clientWidth <= SMALL_UP_TO; // One that is not on the page may be drawn elsewhere, in any size.
+    // One that is not on the page may be drawn elsewhere, in any size.
+    return element.isConnected && element.clientWidth <= Math.min(SMALL_UP_TO, pageWidth / 2);
   }
 
   /**

@@ -28,6 +28,12 @@ function showEnd(why) {
 }
 
 /**
+ * A guest has no sign-in to renew.
+ * @param {{code: string, message: string}} error
+ */
+const forGuest = error => (link !== null && error.code === 'NoUser' ? Object.assign(error, { code: 'BadGuestLink' }) : error);
+
+/**
  * The secret lasts as long as the tab, so that a guest who reloads the page need not be admitted again.
  * @param {string} token
  */
@@ -37,10 +43,9 @@ async function connectAsGuest(token) {
   sessionStorage.setItem('guest secret', secret);
   sessionStorage.setItem('guest name', name);
   try {
-    return await connect({ path: '/ws/guest', accessToken: () => guestPass(token, name, secret) }, () => {});
+    return await connect({ path: '/ws/guest', accessToken: () => guestPass(token, name, secret) });
   } catch (error) {
-    $('connection').replaceChildren();
-    throw Object(error).code === 'NoUser' ? Object.assign(Object(error), { code: 'BadGuestLink' }) : error;
+    throw forGuest(Object(error));
   }
 }
 
@@ -64,7 +69,7 @@ function prepare(name, clientNow) {
     show('conference');
     call.run().then(ending => {
       devices.close();
-      showEnd(ending ? explain(ending) : t('You have left the conference.'));
+      showEnd(ending ? explain(forGuest(ending)) : t('You have left the conference.'));
     });
   }));
 }
@@ -76,7 +81,7 @@ function prepareForGuest(token) {
   if (said.until <= Date.now()) throw new Error(t('This guest link has expired. Ask a host for a new one.'));
   $('guest-part').hidden = false;
   $('share').hidden = true;
-  field('guest-name').required = true;
+  Object.assign(field('guest-name'), { required: true, pattern: '.*\\S.*' });
   field('guest-name').value = sessionStorage.getItem('guest name') ?? '';
   /** @type {ClusterClient | null} */
   let client = null;

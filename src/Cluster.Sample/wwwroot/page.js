@@ -91,6 +91,7 @@ export async function connect(options = {}, onConnected = () => {}) {
   learnNames(client);
   client.onConnection = change => {
     showConnection(client, change);
+    if (change.state === 'ended' && options.accessToken) $('connection').replaceChildren(); // A guest cannot sign in.
     if (change.state === 'connected') onConnected(client);
   };
   await client.connect();

@@ -18,6 +18,7 @@ public sealed class SuccessionTests
     [InlineData("", "create ann; join bob; join eve; moderator ann eve", "leave ann", "left ann, owner eve")]
     [InlineData("", "create ann; join bob; join eve; guest ann bob", "leave ann", "left ann, owner eve")]
     [InlineData("", "create ann; join bob; owner ann bob", "leave ann", "left ann")]
+    [InlineData(Private, "create ann; invite ann bob; join bob; guest ann bob; leave ann", "join ann", "joined ann, owner ann")]
     [InlineData("", "create ann; join bob; guest ann bob; leave ann", "close bob", "NotAllowed")]
     [InlineData("", "create ann; join bob; guest ann bob; leave ann", "join eve", "joined eve")]
     [InlineData("", "create ann; join bob; guest ann bob; leave ann", "join ann", "joined ann, owner ann")]

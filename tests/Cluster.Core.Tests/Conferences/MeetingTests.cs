@@ -32,6 +32,20 @@ public sealed class MeetingTests
     [InlineData("join ann; join bob", "invite bob eve", "NotHost")]
     [InlineData("small ann; postpone ann", "join bob", "Waiting")]
     [InlineData("small ann; join bob; postpone ann", "postpone bob", "NotHost")]
+    [InlineData("join ann", "guest kim 0", "Waiting")]
+    [InlineData("small ann; start ann", "guest kim 0", "Waiting HostAway")]
+    [InlineData("join ann; guest kim 0; admit ann kim", "guest kim 0", "joined kim")]
+    [InlineData("join ann; guest kim 0; admit ann kim; revokeLinks ann", "guest kim 0", "LinkRevoked")]
+    [InlineData("join ann; revokeLinks ann; end ann; small ann", "guest kim 0", "LinkRevoked")]
+    [InlineData("join ann; revokeLinks ann; end ann; small ann", "guest kim 2", "Waiting HostAway")]
+    [InlineData("join ann; guest kim 0; admit ann kim; guest kim 0; end ann; small ann", "guest kim 0", "Waiting HostAway")]
+    [InlineData("join ann; guest kim 0; admit ann kim; guest kim 0", "host ann kim", "NotAllowed")]
+    [InlineData("join ann; guest kim 0; admit ann kim; guest kim 0; leave kim", "guest kim 0", "Waiting")]
+    [InlineData("join ann; guest kim 0; admit ann kim; leave ann; join ann", "guest kim 0", "Waiting")]
+    [InlineData("join ann; invite ann kim", "guest kim 0", "Waiting")]
+    [InlineData("join ann; invite ann bob", "leave bob", "left bob")]
+    [InlineData("join ann; invite ann bob; leave bob", "leave bob", "")]
+    [InlineData("leave ann", "guest kim 0", "LinkRevoked")]
     public void Somebody_can_always_lead_it(string before, string command, string outcome)
     {
         var (_, turn) = After($"{before}; {command}");
@@ -51,6 +65,10 @@ public sealed class MeetingTests
     [InlineData("join ann; join bob; end ann; small ann", 0)]
     [InlineData("join ann; join bob; end ann; small ann; join bob", 4)]
     [InlineData("join ann; join bob; end ann; small ann; join bob; end ann", 4)]
+    [InlineData("join ann; guest bob 0; admit ann bob; guest bob 0; end ann", 3)]
+    [InlineData("join ann; guest bob 0; admit ann bob; guest bob 0; leave bob; end ann", 0)]
+    [InlineData("join ann; guest bob 0; remove ann bob; admit ann bob; guest bob 0", 4)]
+    [InlineData("join ann; join bob; host ann bob; end ann; lobby ann; join bob; leave bob; join bob", 6)]
     public void A_user_reads_their_own_meeting_also_after_its_end(string commands, long from)
     {
         var standing = After($"{commands}; leave nobody").Memory.Standing("bob");
@@ -83,6 +101,7 @@ public sealed class MeetingTests
         ["lobby", var user] => new ConferenceCommand.Schedule(user, new() { HasLobby = true }) { MayReopen = true },
         ["postpone", var user] => new ConferenceCommand.Reschedule(user, DateTimeOffset.UnixEpoch.AddDays(1)),
         ["join", var user] => new JoinCommand(user),
+        ["guest", var user, var link] => new JoinCommand(user) { GuestLink = long.Parse(link, System.Globalization.CultureInfo.InvariantCulture) },
         ["laptop", var user] => new JoinCommand(user) { Device = 11 },
         ["phone", var user] => new JoinCommand(user) { Device = 22 },
         ["leave", var user] => new LeaveCommand(user),

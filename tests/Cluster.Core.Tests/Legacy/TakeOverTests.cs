@@ -2,9 +2,12 @@ using System.Globalization;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Hosting;
+using ActorCluster.Legacy;
 using ActorCluster.Rooms;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Rooms;
 using ActorCluster.Tests.Shared;
+using Microsoft.Data.Sqlite;
 using Promise.Stores;
 
 namespace ActorCluster.Tests.Legacy;
@@ -42,6 +45,26 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
 
         Assert.Equal(new RoomReply(RoomRefusal.None, busy.Seq + 1, busy.Members.Length), await rooms.SayAsync("busy", "ann", "and on"));
         Assert.Equal(new RoomReply(RoomRefusal.None, busy.Members[0].JoinedSeq, busy.Members.Length), await rooms.JoinAsync("busy", busy.Members[0].User) with { Head = busy.Members[0].JoinedSeq });
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_former_tables_are_reported_with_statements_after_which_the_rooms_still_open(bool isPostgres)
+    {
+        using var store = Copy(isPostgres);
+        await store.StartAsync();
+        await using (var db = await store.Address.OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite))
+        {
+            var advice = await FormerTables.AdviceAsync(db, store.Address);
+            foreach (var statement in advice.Split("run: ")[1].Split(';', StringSplitOptions.RemoveEmptyEntries)) await db.RunAsync(statement);
+
+            Assert.Equal("", await FormerTables.AdviceAsync(db, store.Address));
+            Assert.All(await Migrations.TablesAsync(db, store.Address), table => Assert.Matches("^(ac|sqlite)_", table));
+        }
+
+        await store.StartAsync();
+        foreach (var room in store.Held.Rooms) await RequireWholeAsync(store, room);
     }
 
     [Fact]

@@ -176,6 +176,6 @@ public abstract class MessageSearchTests : IAsyncLifetime
     private async Task<bool> IsListedAsync(string word)
     {
         var parts = await new StoreReader(_store.Address).ReadAsync(new($"SELECT data FROM {_tables.Parts}"), row => row.GetFieldValue<byte[]>(0));
-        return SearchKeys.Of(new MessageQuery(word)).Any(key => parts.Any(part => Postings.Read(part, key).Count > 0));
+        return SearchKeys.Of(new MessageQuery(word)).Any(key => parts.Any(part => !Postings.Find(part, key).IsEmpty));
     }
 }

@@ -81,6 +81,29 @@ public sealed class UserDataTests(ITestOutputHelper output)
         Assert.Empty(await TablesWithHerTextsAsync(nodes[1].Node.Store));
     }
 
+    [Fact]
+    public async Task A_damaged_row_is_reported_and_stops_neither_an_export_nor_an_erasure()
+    {
+        await using var net = Net();
+        var node = net.Start("ann");
+        await node.ServesWithAsync();
+        await node.Rooms.JoinAsync("lobby", "eve");
+        var damaged = await node.Rooms.SayAsync("lobby", "eve", "first");
+        await node.Rooms.SayAsync("lobby", "eve", "secret");
+        await using (var line = new StoreLine(node.Node.Store))
+        {
+            await line.TransactAsync(db => db.RunAsync(
+                "UPDATE ac_journal SET message = @bytes WHERE persistence_id = 'room/lobby' AND sequence_number = @seq",
+                ("bytes", (byte[])[0x0a, 0x7f, .. "eve"u8]), ("seq", damaged.Seq)));
+        }
+
+        await node.Get<IUserData>().ExportAsync("eve", Stream.Null);
+        var erasure = await node.Get<IUserData>().EraseAsync("eve").WaitAsync(TimeSpan.FromMinutes(1));
+
+        Assert.EndsWith("were left as they are: 1.", erasure.Remains, StringComparison.Ordinal);
+        Assert.Empty(await TablesWithHerTextsAsync(node.Node.Store));
+    }
+
     private TestNet Net() => new(output)
     {
         With = akka => CoreFeatures.Of(akka.WithConferences()).Get<SearchFeature>().Search.Sizes = new() { Small = 4, RebuildAfter = TimeSpan.FromHours(1) },
@@ -115,7 +138,7 @@ public sealed class UserDataTests(ITestOutputHelper output)
     private static async Task<bool> IsListedAsync(TestNode node, IndexTables index)
     {
         var parts = await new StoreReader(node.Node.Store).ReadAsync(new($"SELECT data FROM {index.Parts}"), row => row.GetFieldValue<byte[]>(0));
-        return parts.Any(part => Postings.Read(part, SearchKeys.Of(new MessageQuery("sec")).Single()).Count > 0);
+        return parts.Any(part => !Postings.Find(part, SearchKeys.Of(new MessageQuery("sec")).Single()).IsEmpty);
     }
 
     private static async Task<List<string>> TablesWithHerTextsAsync(StoreAddress store)

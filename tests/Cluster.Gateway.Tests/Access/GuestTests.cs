@@ -34,7 +34,7 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         var call = bob.Client.Conference("review");
         await call.JoinAsync();
         await using var guest = await ConnectAsync(await call.CreateGuestLinkAsync(), "Kim");
-        await call.DoAsync("host", await AdmitAsync(call, guest));
+        var id = await AdmitAsync(call, guest);
         await server.Node.Get<Commands.IChatHost>().SetDisplayNameAsync("bob", "Bob Byrne");
         await server.Node.Get<Commands.IChatHost>().SetDisplayNameAsync("absent", "Ada Absent");
 
@@ -43,6 +43,7 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
             guest.JoinAsync("review"), guest.SayAsync(RoomAddress.Direct("bob"), "psst"), guest.Conference("other").JoinAsync(),
             guest.Conference("review").ScheduleAsync(), guest.Conference("review").CreateGuestLinkAsync(), guest.RoomsAsync(),
             guest.SearchAsync("x"), guest.DirectoryAsync(), guest.PresenceAsync(["bob"]), guest.WatchAsync(["bob"]), guest.SetStatusAsync("busy"),
+            call.DoAsync("host", id),
         ];
 
         foreach (var tried in tries) Assert.Equal(ErrorCodes.NotAllowed, await CodeAsync(tried));
@@ -69,6 +70,21 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         Assert.Equal(ErrorCodes.LinkRevoked, await CodeAsync(present.Conference("board").JoinAsync()));
         await using var invited = await ConnectAsync(await server.Node.Get<IConferences>().CreateGuestLinkAsync("board", "cat"), "New");
         await AdmitAsync(call, invited);
+    }
+
+    [Fact]
+    public async Task A_guest_is_out_when_the_link_expires()
+    {
+        await using var lea = await ChatUser.ConnectAsync("lea", server.Node.Url);
+        var call = lea.Client.Conference("short");
+        await call.JoinAsync();
+        await using var guest = await ConnectAsync(await call.CreateGuestLinkAsync(DateTimeOffset.UtcNow.AddSeconds(8)), "Kim");
+        await AdmitAsync(call, guest);
+        var admitted = System.Diagnostics.Stopwatch.StartNew();
+
+        await Eventually.IsAsync("the guest has left", async () => (await call.StateAsync()).People.Count == 1, () => "two people");
+
+        Assert.InRange(admitted.Elapsed.TotalSeconds, 0, 18); // A participant without a connection would be dropped after 20 s.
     }
 
     [Fact]
@@ -148,7 +164,7 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         return client;
     }
 
-    public sealed class Server : IAsyncLifetime, IDisposable
+    public sealed class Server : IAsyncLifetime
     {
         private readonly TempFolder _folder = new();
 
@@ -157,8 +173,10 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         public async ValueTask InitializeAsync() =>
             Node = await RealNode.StartAsync(_folder, after: services => services.Configure<ClusterGatewayOptions>(options => options.AllowsGuests = true));
 
-        public ValueTask DisposeAsync() => Node.DisposeAsync();
-
-        public void Dispose() => _folder.Dispose();
+        public async ValueTask DisposeAsync()
+        {
+            await Node.DisposeAsync();
+            _folder.Dispose();
+        }
     }
 }

@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Text.Json;
 
 namespace ActorCluster.Media.Janus;
 
@@ -8,10 +10,17 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
     /// <summary>Streams that one person may choose. A browser's answer has up to 850 characters for each and must stay within <see cref="SessionDescription.CharactersMax"/>.</summary>
     public const int StreamsMax = 60;
 
-    private bool _awaitsAnswer;
+    /// <summary>Janus asks the sender for a key frame once, and Chromium ignores a request within 300 ms of the one before.</summary>
+    private static readonly int[] s_askAgainAfterMs = [500, 1_000, 2_000];
 
-    /// <summary>The sections that carry a small picture. Janus begins each with the large one.</summary>
-    private ImmutableHashSet<ReceivedSection> _small = [];
+    /// <summary>By <c>mid</c>: whether Janus forwards the small picture, as it has reported.</summary>
+    private readonly ConcurrentDictionary<string, bool> _forwardsSmall = new(StringComparer.Ordinal);
+
+    private bool _awaitsAnswer;
+    private long _choices;
+
+    /// <summary>Whether a section was told to be small. A new one is always told, because Janus reuses sections that have ended.</summary>
+    private ImmutableDictionary<ReceivedSection, bool> _isSmall = [];
 
     /// <summary>What is sent to him while he has a connection.</summary>
     public ImmutableArray<ReceivedSection> Sections { get; private set; } = [];
@@ -29,12 +38,23 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
     {
         await InTurnAsync(async () =>
         {
-            var small = Sections.Where(section => senders.Contains(section.Stream.Person) && HasSizes(section.Stream)).ToImmutableHashSet();
-            var changed = small.SymmetricExcept(_small).Select(section => (section.Mid, small.Contains(section))).ToList();
-            if (Handle is { } handle && changed.Count > 0) await handle.AskAsync(VideoRoom.Resize(changed), cancel).ConfigureAwait(false);
-            _small = small;
+            var wanted = Sections.Where(section => HasSizes(section.Stream))
+                .ToImmutableDictionary(section => section, section => senders.Contains(section.Stream.Person));
+            var changed = wanted.Except(_isSmall).Select(section => (section.Key.Mid, section.Value)).ToList();
+            if (Handle is { } handle && changed.Count > 0)
+            {
+                await handle.AskAsync(VideoRoom.Resize(changed), cancel).ConfigureAwait(false);
+                _ = InsistAsync(handle, ++_choices);
+            }
+            _isSmall = wanted;
         }, cancel).ConfigureAwait(false);
-        return _small.Count;
+        return _isSmall.Count(section => section.Value);
+    }
+
+    /// <summary>An event of the plugin about this connection.</summary>
+    public void Hear(JsonElement told)
+    {
+        if (told.Text("mid") is { } mid && told.Member("substream").ValueKind == JsonValueKind.Number) _forwardsSmall[mid] = told.Number("substream") == 0;
     }
 
     public Task AnswerAsync(string answer, CancellationToken cancel)
@@ -57,7 +77,6 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
         {
             await EndAsync().ConfigureAwait(false);
             Sections = [];
-            _small = [];
             return Offer(null, isNew: false);
         }
 
@@ -78,9 +97,36 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
     private MediaOffer Take(JanusMessage told, string? sdp, bool isNew)
     {
         if (sdp is not null) Sections = ReceivedSection.ReadAll(told.Data);
-        _small = isNew ? [] : _small.Intersect(Sections);
+        if (isNew)
+        {
+            _isSmall = [];
+            _forwardsSmall.Clear();
+        }
         _awaitsAnswer = sdp is not null;
         return Offer(sdp, isNew);
+    }
+
+    /// <summary>Repeats a choice of sizes that has had no effect. A size that the sender takes up later begins with a key frame.</summary>
+    private async Task InsistAsync(JanusHandle handle, long choice)
+    {
+        try
+        {
+            foreach (var pause in s_askAgainAfterMs)
+            {
+                await Task.Delay(pause).ConfigureAwait(false);
+                using var limit = new CancellationTokenSource(MediaTimes.CallMax);
+                await InTurnAsync(() =>
+                {
+                    var wrong = _isSmall.Select(section => (section.Key.Mid, IsSmall: section.Value))
+                        .Where(section => _forwardsSmall.TryGetValue(section.Mid, out var isSmall) && isSmall != section.IsSmall).ToList();
+                    return Handle == handle && choice == _choices && wrong.Count > 0 ? handle.AskAsync(VideoRoom.Resize(wrong), limit.Token) : Task.CompletedTask;
+                }, limit.Token).ConfigureAwait(false);
+            }
+        }
+        catch (Exception cause) when (cause is MediaException or OperationCanceledException)
+        {
+            // The connection has ended, and the browser makes another.
+        }
     }
 
     private bool HasSizes(MediaStream stream) => stream.Kind == MediaKind.Camera && Room.People.Find(stream.Person)?.Sender.IsSimulcast == true;

@@ -133,6 +133,7 @@ internal sealed class JanusRoom
             if (_state != State.Open) return;
             if (message.Type == "timeout") Lose("Janus ended the room's session.");
             else if (message.Sender == _observer) Observe(message);
+            else if (message.Type == "event") (_ends.GetValueOrDefault(message.Sender).End as JanusReceiver)?.Hear(message.Data);
             else if (message.Type is "hangup" or "detached" && _ends.Remove(message.Sender, out var ended))
             {
                 Tell(new MediaDropped(_name, ended.End.Person, ended.End.Way, message.Reason));

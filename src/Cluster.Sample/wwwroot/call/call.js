@@ -39,23 +39,25 @@ export class Call {
     this.#me = client.user ?? '';
     this.#stage = new Stage(conference, this.#me);
     this.#chat = new SideChat(conference, this.#me);
-    this.#sender = new Sender(conference, devices, this.#me, (kind, video) => this.#stage.show(this.#me, kind, video));
+    this.#sender = new Sender(conference, devices, (kind, video) => this.#stage.show(this.#me, kind, video));
     const { streams } = conference;
     conference.onEnded = (code, message) => this.#end({ code, message });
     streams.onStream = (user, kind, player) => (kind === 'audio' ? this.#play(user, player) : this.#stage.show(user, kind, player));
     streams.onSpeaking = users => this.#stage.hear(users);
     streams.onSoundBlocked = () => { $('unblock').hidden = false; };
-    streams.onTrouble = (way, reason) => notice(reason === null ? ''
-      : way === 'send' ? t('You cannot be seen or heard: {reason}', { reason })
-        : t('You cannot see or hear the others: {reason}', { reason }));
+    streams.onTrouble = (way, message, code) => {
+      const reason = explain({ code, message: message ?? '' });
+      if (message === null) notice('');
+      else if (way === 'send') notice(t('You cannot be seen or heard: {reason}', { reason }));
+      else notice(t('You cannot see or hear the others: {reason}', { reason }));
+    };
   }
 
   /** Resolves when the user is no longer in it. */
   async run() {
-    this.#conference.onChange = () => {
-      this.#sender.follow();
-      this.#draw();
-    };
+    this.#conference.onChange = () => this.#draw();
+    this.#conference.onMuted = () => this.#devices.silence();
+    this.#devices.close(this.#conference.media);
     this.#devices.addEventListener('change', () => {
       for (const voice of $('voices').querySelectorAll('audio')) this.#route(voice);
       this.#sender.send().catch(error => notice(explain(error)));
@@ -68,7 +70,7 @@ export class Call {
     new ResizeObserver(() => this.#stage.draw()).observe($('people'));
     this.#draw();
     $('mute').focus();
-    Promise.all([this.#sender.start(), this.#chat.start()]).catch(error => notice(explain(error)));
+    Promise.all([this.#sender.send(), this.#chat.start()]).catch(error => notice(explain(error)));
 
     const ending = await this.#ended;
     this.#sender.stop();

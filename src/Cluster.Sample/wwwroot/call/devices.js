@@ -7,6 +7,7 @@ import { t } from '../language.js';
 
 const STORED_AS = 'devices';
 const PICTURE = { width: { ideal: 640 }, height: { ideal: 360 }, frameRate: { ideal: 24 } };
+const SOURCES = /** @type {const} */ (['audio', 'camera']);
 const KINDS = /** @type {const} */ ({ audio: 'audioinput', camera: 'videoinput' });
 
 /** Sends `change` when a track or the list of devices has changed, and `trouble` with a message as its `detail`. */
@@ -16,6 +17,8 @@ export class Devices extends EventTarget {
   /** @type {Choices} */
   choices = { audio: true, camera: true, ids: {}, ...stored() };
   #turns = { audio: 0, camera: 0 };
+  /** The browser has not given it yet, and it will be on then. The page shows it as on, so that nothing starts unnoticed. */
+  #coming = { audio: false, camera: false };
 
   constructor() {
     super();
@@ -23,12 +26,12 @@ export class Devices extends EventTarget {
   }
 
   /** Opens what the user had on last time. One that fails does not keep the other closed. */
-  async start() {
-    for (const source of /** @type {Source[]} */ (['audio', 'camera'])) if (this.choices[source]) await this.#open(source);
+  start() {
+    for (const source of SOURCES) if (this.choices[source]) this.#open(source);
   }
 
   /** @param {Source} source */
-  isOn(source) { return this.tracks[source]?.enabled === true; }
+  isOn(source) { return this.#coming[source] || this.tracks[source]?.enabled === true; }
 
   /**
    * A microphone stays open while it is off, so that the user is heard at once when it is on again.
@@ -47,6 +50,7 @@ export class Devices extends EventTarget {
   /** A host has muted the user, which is not a choice to keep. */
   silence() {
     if (this.tracks.audio) this.tracks.audio.enabled = false;
+    else this.#stop('audio');
     this.#changed();
   }
 
@@ -67,9 +71,9 @@ export class Devices extends EventTarget {
     return track?.getSettings().deviceId ?? this.choices.ids[kind] ?? '';
   }
 
-  close() {
-    this.#stop('audio');
-    this.#stop('camera');
+  /** @param {readonly string[]} [but] The sources that stay open. */
+  close(but = []) {
+    for (const source of SOURCES) if (!but.includes(source)) this.#stop(source);
   }
 
   /**
@@ -79,6 +83,8 @@ export class Devices extends EventTarget {
   async #open(source, isOn = true) {
     this.#stop(source); // Phones open one camera at a time.
     const turn = this.#turns[source];
+    this.#coming[source] = isOn;
+    this.#changed();
     try {
       const track = await trackOf(source, this.choices.ids[KINDS[source]]);
       if (turn !== this.#turns[source]) return track.stop();
@@ -86,14 +92,17 @@ export class Devices extends EventTarget {
       track.addEventListener('ended', () => this.#lost(source, track));
       this.tracks[source] = track;
     } catch (error) {
+      if (turn !== this.#turns[source]) return undefined;
       this.#tell(troubleWith(source, Object(error).name));
     }
+    this.#coming[source] = false;
     return this.#changed();
   }
 
   /** @param {Source} source */
   #stop(source) {
     this.#turns[source]++;
+    this.#coming[source] = false;
     this.tracks[source]?.stop();
     this.tracks[source] = null;
   }
@@ -114,7 +123,11 @@ export class Devices extends EventTarget {
   /** @param {Choices} choices */
   #keep(choices) {
     this.choices = choices;
-    localStorage.setItem(STORED_AS, JSON.stringify(choices));
+    try {
+      localStorage.setItem(STORED_AS, JSON.stringify(choices));
+    } catch {
+      // The choice lasts as long as the page.
+    }
   }
 
   /** @param {string} detail */

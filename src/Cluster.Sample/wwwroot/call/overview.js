@@ -19,7 +19,9 @@ export async function showOverview(client) {
     if (plan.lobby || plan.starts) await new Conference(client, name).schedule(plan);
     location.assign(addressOfPage('conference.html', { name }));
   });
-  const own = (await client.rooms()).rooms.filter(({ room }) => addressOf(room).kind === 'conference').slice(0, LISTED_MAX);
+  // A call is found in its room.
+  const own = (await client.rooms()).rooms
+    .filter(({ room, invited }) => addressOf(room).kind === 'conference' && (invited || titleOf(room) === room)).slice(0, LISTED_MAX);
   $('own-part').hidden = own.length === 0;
   $('own').replaceChildren(...own.map(({ room, invited }) => {
     const { name } = addressOf(room);

@@ -62,7 +62,7 @@ export class Preview {
     const shown = /** @type {MediaStream | null} */ (mirror.srcObject)?.getTracks()[0];
     if (shown !== camera) mirror.srcObject = camera && new MediaStream([camera]);
     mirror.hidden = !camera;
-    $('no-picture').hidden = camera !== null;
+    $('no-picture').hidden = this.#devices.isOn('camera');
     if (this.#meter?.track === audio) return;
     this.#meter?.stop();
     this.#meter = audio && { track: audio, stop: showLevel(audio, byId('level', HTMLMeterElement)) };

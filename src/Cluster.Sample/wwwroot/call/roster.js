@@ -1,5 +1,6 @@
 // Who is in a conference and who waits, with what a host can do about them.
 
+import { guestNameOf } from '../actor-cluster-conference.js';
 import { t, tNodes } from '../language.js';
 import { $, button, sure } from '../page.js';
 import { element } from '../room/dom.js';
@@ -60,7 +61,7 @@ function personEntry(conference, whom, person, leads) {
   return element('li', {}, who, ...(leads ? [
     !person.muted && button(t('Mute'), () => conference.do('mute', { whom })),
     person.hand && button(t('Lower hand'), () => conference.do('unhand', { whom })),
-    !isHost && button(t('Make host'), () => conference.do('host', { whom })),
+    !isHost && guestNameOf(whom) === null && button(t('Make host'), () => conference.do('host', { whom })),
     button(t('Remove'), remove, 'danger'),
   ] : []));
 }

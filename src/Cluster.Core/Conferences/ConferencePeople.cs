@@ -1,0 +1,47 @@
+namespace ActorCluster.Conferences;
+
+/// <summary>Those whom a conference knows, bounded by <see cref="Conference.KnownMax"/>. Not thread-safe.</summary>
+internal sealed class ConferencePeople
+{
+    private readonly Dictionary<string, Person> _people = new(StringComparer.Ordinal);
+
+    public int Here { get; private set; }
+
+    public int Waiting { get; private set; }
+
+    public IEnumerable<Person> All => _people.Values;
+
+    /// <summary>Null for whom it does not know.</summary>
+    public Person? Find(string user) => _people.GetValueOrDefault(user);
+
+    public void Set(Person person)
+    {
+        if (!_people.ContainsKey(person.Name) && _people.Count >= Conference.KnownMax) ForgetOne();
+        Count(Find(person.Name), -1);
+        _people[person.Name] = person;
+        Count(person, +1);
+    }
+
+    public void Forget(string user)
+    {
+        Count(Find(user), -1);
+        _people.Remove(user);
+    }
+
+    public void Clear()
+    {
+        _people.Clear();
+        Here = Waiting = 0;
+    }
+
+    private void Count(Person? person, int by)
+    {
+        if (person?.Standing == PersonStanding.Here) Here += by;
+        if (person?.Standing == PersonStanding.Waiting) Waiting += by;
+    }
+
+    /// <summary>At most 2,100 are here or wait, so there is always one. Guests go first, and a host last.</summary>
+    private void ForgetOne() => Forget(
+        All.Where(person => person.Standing is not (PersonStanding.Here or PersonStanding.Waiting))
+            .MinBy(person => (person.IsHost, !person.IsGuest, person.Since))!.Name);
+}
