@@ -31,7 +31,7 @@ internal static class CallPhotos
           write('Launch plan', 90, 135, 'bold 64px sans-serif', '#16233f');
           [['Design', 0, 3, '#7c5cd6'], ['Build', 2, 5, '#2459c4'], ['Test', 5, 3, '#14897a'], ['Release', 8, 2, '#e08a1e']].forEach(([task, from, weeks, colour], i) => {
             write(task, 90, 275 + i * 105, '36px sans-serif', '#4f5761');
-            fill('#e9edf4', `M290 ${232 + i * 105}h900v62h-900Z`);
+            fill('#d5dbe6', `M290 ${232 + i * 105}h900v62h-900Z`);
             fill(colour, `M${290 + from * 90} ${232 + i * 105}h${weeks * 90}v62h${-weeks * 90}Z`);
           });
         });

@@ -11,12 +11,12 @@ internal static class ChatPhotos
 
     private static readonly (string Who, string Text)[] s_talk =
     [
-        ("Zoë", "Morning! The release notes are ready: https://example.com/notes"),
+        ("Zoë", "Morning! The release notes are **ready**: https://example.com/notes"),
         ("Zoë", "Who has time for a last look?"),
         ("Amir", "I do, give me ten minutes."),
         ("Mara", "The new start page is on the test server. Please try it on a phone as well, there are two more buttons."),
         ("Amir", "Two typing errors and a broken link, else they read well."),
-        ("Zoë", "Mended, thanks! @Mara shall we go?"),
+        ("Zoë", "Fixed, thanks! @Mara shall we go?"),
     ];
 
     public static async Task TakeAsync(IBrowser browser, string folder)

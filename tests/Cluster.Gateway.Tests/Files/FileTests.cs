@@ -193,13 +193,14 @@ public sealed class FileTests(SharedNode shared) : IDisposable
         await bob.AskAsync(1, $"\"cmd\":\"join\",{_room}");
         var address = await AddressAsync(node.Url, ann, 2, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":{content.Length},{_room}");
         var slow = Enumerable.Range(0, GatewayLimits.UploadsPerUser).Select(_ => new Held(content)).ToList();
-        var sending = slow.ConvertAll(held => _http.PostAsync(address, new StreamContent(held)));
+
+        // A body is read only once the server asks for it, so each upload has its place before one more is tried.
+        using var asking = new HttpClient(new SocketsHttpHandler { Expect100ContinueTimeout = Timeout.InfiniteTimeSpan });
+        asking.DefaultRequestHeaders.ExpectContinue = true;
+        var sending = slow.ConvertAll(held => asking.PostAsync(address, new StreamContent(held)));
         await Task.WhenAll(slow.Select(s => s.Reached));
-        await Eventually.IsAsync("one more is put off", async () =>
-        {
-            using var answer = await _http.PostAsync(address, new ByteArrayContent(content));
-            return answer.StatusCode == HttpStatusCode.ServiceUnavailable && (string?)(await JsonOf(answer))["code"] == "Busy";
-        }, () => "it was taken");
+        using (var more = await _http.PostAsync(address, new ByteArrayContent(content)))
+            Assert.Equal((HttpStatusCode.ServiceUnavailable, "Busy"), (more.StatusCode, (string?)(await JsonOf(more))["code"]));
         using (var others = await _http.PostAsync(await AddressAsync(node.Url, bob, 2, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":{content.Length},{_room}"), new ByteArrayContent(content))) Assert.Equal(HttpStatusCode.OK, others.StatusCode);
         slow.ForEach(s => s.Go());
         foreach (var answer in await Task.WhenAll(sending)) Assert.Equal(HttpStatusCode.OK, answer.StatusCode);

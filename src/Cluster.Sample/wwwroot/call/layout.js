@@ -18,7 +18,7 @@ export function layoutOf(count, hasStage, width, height) {
   const whole = { left: 0, top: 0, width, height };
   if (count === 1) return [whole];
   if (!hasStage) return grid(count, whole);
-  if (width > height) {
+  if (width > 1.4 * height) {
     const strip = width * STRIP;
     return [{ ...whole, width: width - strip - GAP }, ...grid(count - 1, { ...whole, left: width - strip, width: strip })];
   }
