@@ -52,7 +52,8 @@ internal sealed class Conference : IRoomRules
     public int? Expected => _plan.Expected > 0 ? _plan.Expected : null;
 
     /// <summary>Those who are gone once nothing is heard of them: here by a connection, or waiting.</summary>
-    public IEnumerable<string> Attended => _people.All.Where(p => p is { Standing: PersonStanding.Here, IsAttended: true } or { Standing: PersonStanding.Waiting }).Select(p => p.Name);
+    public IEnumerable<string> Attended =>
+        _people.All.Where(p => p is { Standing: PersonStanding.Here, IsAttended: true } or { Standing: PersonStanding.Waiting }).Select(p => p.Name);
 
     /// <summary>Null for whom it does not know.</summary>
     public Person? Find(string user) => _people.Find(user);
@@ -127,7 +128,8 @@ internal sealed class Conference : IRoomRules
                 { Device = created.Device, IsAdmin = created.IsAdmin });
                 break;
             case JoinedEvent joined:
-                _people.Set(LetIn(Of(joined.User), seq).As(PersonStanding.Here, seq) with { IsAttended = joined.IsAttended, Device = joined.Device, IsAdmin = joined.IsAdmin });
+                var arrived = LetIn(Of(joined.User), seq).As(PersonStanding.Here, seq);
+                _people.Set(arrived with { IsAttended = joined.IsAttended, Device = joined.Device, IsAdmin = joined.IsAdmin });
                 break;
             case ConferenceEvent.Waits waits:
                 _people.Set(Of(waits.User).As(PersonStanding.Waiting, seq) with { IsGuest = waits.IsGuest });
@@ -176,7 +178,9 @@ internal sealed class Conference : IRoomRules
 
     /// <summary>Behind a lobby, one who needed no admission reads from their first join on.</summary>
     private Person LetIn(Person person, long seq) =>
-        person.Standing == PersonStanding.Waiting || (_plan.HasLobby && person.ReadsFrom == 0 && person.Name != _madeBy) ? person with { ReadsFrom = seq } : person;
+        person.Standing == PersonStanding.Waiting || (_plan.HasLobby && person.ReadsFrom == 0 && person.Name != _madeBy)
+            ? person with { ReadsFrom = seq }
+            : person;
 
     private bool Leads(RoomCommand command) => _madeBy is not null && (command.IsAdmin || Of(command.User).IsHost);
 

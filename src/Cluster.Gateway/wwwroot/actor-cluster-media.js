@@ -366,7 +366,7 @@ async function settled(former, next) {
   for (let i = 0; i < 15; i++) {
     const before = [frames(former), frames(next)];
     await new Promise(done => setTimeout(done, 200));
-    if (frames(former) === before[0] || frames(next) >= before[1] + 3) return;
+    if (frames(former) === before[0] || frames(next) >= before[1] + 2) return;
   }
 }
 

@@ -79,5 +79,6 @@ internal sealed class AccountBook(SampleStore store, TimeProvider time)
         db.Commit();
     }
 
-    private static AccountView Row(DbDataReader row) => new(row.GetString(0), row.GetString(1), row.GetInt32(2) != 0, row.GetInt32(3) != 0, row.GetInt32(4) != 0);
+    private static AccountView Row(DbDataReader row) =>
+        new(row.GetString(0), row.GetString(1), row.GetInt32(2) != 0, row.GetInt32(3) != 0, row.GetInt32(4) != 0);
 }

@@ -31,7 +31,8 @@ internal sealed class AccountDirectory(SampleStore store, AccountBook book, IPre
     public async ValueTask<IReadOnlyList<UserProfile>> SearchAsync(ClaimsPrincipal caller, string text, int limit, CancellationToken cancel)
     {
         var (condition, values) = book.Matching(text);
-        return await ProfilesAsync($"{condition} AND coalesce(p.is_locked, 0) = 0 ORDER BY length(a.skeleton), a.name LIMIT @limit", [.. values, ("limit", limit)]);
+        return await ProfilesAsync(
+            $"{condition} AND coalesce(p.is_locked, 0) = 0 ORDER BY length(a.skeleton), a.name LIMIT @limit", [.. values, ("limit", limit)]);
     }
 
     /// <summary>With <c>?user=</c> every name is a user.</summary>

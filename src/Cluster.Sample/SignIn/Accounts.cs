@@ -116,8 +116,10 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
     private static bool Insert(SampleSession db, Account account, string? subject)
     {
         var inserted = db.Run(
-            "INSERT INTO sample_account(name, skeleton, password, subject, is_admin) VALUES(@name, @skeleton, @password, @subject, @admin) ON CONFLICT DO NOTHING",
-            ("name", account.Name), ("skeleton", Skeleton.Of(account.Name)), ("password", account.Password), ("subject", subject), ("admin", account.IsAdmin ? 1 : 0));
+            "INSERT INTO sample_account(name, skeleton, password, subject, is_admin) " +
+            "VALUES(@name, @skeleton, @password, @subject, @admin) ON CONFLICT DO NOTHING",
+            ("name", account.Name), ("skeleton", Skeleton.Of(account.Name)), ("password", account.Password), ("subject", subject),
+            ("admin", account.IsAdmin ? 1 : 0));
         if (inserted == 1) db.Run("DELETE FROM sample_profile WHERE name = @name", ("name", account.Name)); // Of an account that was deleted by SQL.
         return inserted == 1;
     }

@@ -119,7 +119,8 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
                 {
                     var wrong = _isSmall.Select(section => (section.Key.Mid, IsSmall: section.Value))
                         .Where(section => _forwardsSmall.TryGetValue(section.Mid, out var isSmall) && isSmall != section.IsSmall).ToList();
-                    return Handle == handle && choice == _choices && wrong.Count > 0 ? handle.AskAsync(VideoRoom.Resize(wrong), limit.Token) : Task.CompletedTask;
+                    var isCurrent = Handle == handle && choice == _choices;
+                    return isCurrent && wrong.Count > 0 ? handle.AskAsync(VideoRoom.Resize(wrong), limit.Token) : Task.CompletedTask;
                 }, limit.Token).ConfigureAwait(false);
             }
         }
