@@ -42,6 +42,14 @@ internal static class AccountPages
         await phone.ChooseAsync("ann");
         await phone.LooksGoodAsync("the chat in French");
 
+        await phone.FillAsync("#wanted", "Welcome");
+        await phone.PressAsync("#wanted", "Enter");
+        await phone.ReadsAsync("#found-facts", "1 message");
+        await phone.ClickAsync("#filters summary");
+        await phone.FillAsync("#author", "taro");
+        await phone.Locator("#author").BlurAsync();
+        await phone.ReadsAsync("#found-facts", "Aucun résultat");
+
         await taro.FillAsync("#password", given);
         foreach (var field in (string[])["#new-password", "#repeated"]) await taro.FillAsync(field, Chosen);
         await taro.PressAsync("#repeated", "Enter");

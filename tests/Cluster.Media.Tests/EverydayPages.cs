@@ -19,7 +19,7 @@ internal static class EverydayPages
     public static async Task<int> RunAsync()
     {
         await using var nodes = new SampleNodes(1, withMedia: false);
-        return await nodes.BrowseAsync(["--disable-gpu"], async browser =>
+        return await nodes.BrowseAsync(Meeting.Arguments, async browser =>
         {
             await using var bob = new ClusterClient(new() { Hosts = [new Uri(SampleNodes.UrlOf(0))], User = "bob" });
             await bob.ConnectAsync();
@@ -160,6 +160,15 @@ internal static class EverydayPages
         var tab = await ann.RunAndWaitForPopupAsync(() => ann.ClickAsync("#call"));
         await tab.ReadsAsync("#preview-title", "ann, bob");
         await Expect(ann.Locator(".call a")).ToHaveAttributeAsync("href", tab.Url);
+        await tab.JoinCallAsync();
+        await tab.ReadsAsync("#notice", "has a media server");
+        await tab.GotoAsync($"{SampleNodes.UrlOf(0)}/conference.html?user=ann");
+        await tab.FillAsync("#name", "planning");
+        await tab.FillAsync("#starts", "2099-03-04T10:00");
+        await tab.PressAsync("#name", "Enter");
+        await tab.ReadsAsync("#preview-title", "planning");
+        await tab.GetByRole(AriaRole.Link, new() { Name = "Conferences" }).ClickAsync();
+        await tab.ReadsAsync("#own", "Mar 4, 2099");
         await tab.CloseAsync();
 
         await ann.ClickAsync("#more");

@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using ActorCluster.Presence;
+using ActorCluster.Search;
 using ActorCluster.Storage;
 using ActorCluster.Users;
 
@@ -17,7 +18,8 @@ internal sealed class AccountDirectory(SampleStore store, AccountBook book, IPre
         var accounts = await NamesAsync($"SELECT name FROM {_accounts} WHERE skeleton = @skeleton", ("skeleton", Skeleton.Of(name)));
         if (accounts.Contains(name) || (options.Proxy.Header.Length > 0 && name.StartsWith('@'))) return name;
         // Somebody who has connected under exactly this name is not taken for an account that looks like it.
-        return await presence.OfAsync([name], cancel) is [{ IsOnline: true } or { LastSeen: not null }] ? name : accounts.FirstOrDefault();
+        if (await presence.OfAsync([name], cancel) is [{ IsOnline: true } or { LastSeen: not null }]) return name;
+        return accounts.FirstOrDefault() ?? await ByDisplayNameAsync(name);
     }
 
     public async ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(ClaimsPrincipal caller, IReadOnlyList<string> ids, CancellationToken cancel)
@@ -37,6 +39,10 @@ internal sealed class AccountDirectory(SampleStore store, AccountBook book, IPre
 
     /// <summary>With <c>?user=</c> every name is a user.</summary>
     private static bool NamesAnybody(ClaimsPrincipal caller) => caller.Identity?.AuthenticationType == SampleIdentity.Way;
+
+    /// <summary>Null unless exactly one account has it.</summary>
+    private async Task<string?> ByDisplayNameAsync(string name) =>
+        await ProfilesAsync("p.folded = @folded AND p.folded <> '' LIMIT 2", ("folded", TextFold.Of(name))) is [var only] ? only.Id : null;
 
     private Task<List<UserProfile>> ProfilesAsync(string where, params (string Name, object Value)[] values) => store.Reader.ReadAsync(
         new StoreStatement(

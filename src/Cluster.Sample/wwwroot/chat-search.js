@@ -41,7 +41,7 @@ export class Search {
 
   async #find(text, filters, labelOf, choose) {
     const turn = ++this.#turn;
-    if (!text) return;
+    if (!text) return this.end();
     const { found, before, partial } = await this.#client.search(text, { ...filters, limit: FOUND_MAX });
     if (turn !== this.#turn) return;
     const { list, facts } = this.#parts;

@@ -27,6 +27,11 @@ public sealed class AccountDirectoryTests : IAsyncDisposable
         Assert.Equal("Ren\u00e9", (string?)(await CallAsync(lena, "GET /api/chat/users?text=REN"))["profiles"]![0]!["user"]);
         Assert.Equal(1, (int?)(await CallAsync(local, "PUT /api/chat/direct/omar/members/me?user=ann"))["seq"]);
         Assert.Equal(2, (await CallAsync(local, "GET /api/chat/all-rooms?user=operator"))["rooms"]!.AsArray().Count);
+
+        await CallAsync(rene, "POST /account/display-name", """{"displayName":"R. Müller"}""");
+        Assert.Equal("Ren\u00e9", (string?)(await CallAsync(lena, "GET /api/chat/users?users=r.%20muller"))["profiles"]![0]!["user"]);
+        await CallAsync(lena, "POST /account/display-name", """{"displayName":"R. Müller"}""");
+        Assert.Empty((await CallAsync(lena, "GET /api/chat/users?users=r.%20muller"))["profiles"]!.AsArray());
     }
 
     private async Task<JsonNode> CallAsync(Browser browser, string route, string? body = null)

@@ -2,7 +2,7 @@
 
 import { addressOf } from '../actor-cluster-client.js';
 import { Conference } from '../actor-cluster-conference.js';
-import { t } from '../language.js';
+import { locale, t } from '../language.js';
 import { $ } from '../page.js';
 import { element, isolated } from '../room/dom.js';
 import { field, onUse } from '../shell/controls.js';
@@ -16,6 +16,7 @@ export async function showOverview(client) {
   onUse('enter', async () => {
     const name = field('name').value.trim();
     const plan = { lobby: field('lobby').checked, starts: field('starts').value ? +new Date(field('starts').value) : undefined };
+    if (plan.starts && plan.starts < Date.now()) throw new Error(t('The start is in the past.'));
     if (plan.lobby || plan.starts) await new Conference(client, name).schedule(plan);
     location.assign(addressOfPage('conference.html', { name }));
   });
@@ -23,9 +24,21 @@ export async function showOverview(client) {
   const own = (await client.rooms()).rooms
     .filter(({ room, invited }) => addressOf(room).kind === 'conference' && (invited || titleOf(room) === room)).slice(0, LISTED_MAX);
   $('own-part').hidden = own.length === 0;
-  $('own').replaceChildren(...own.map(({ room, invited }) => {
+  $('own').replaceChildren(...own.map(({ room, invited, role }) => {
     const { name } = addressOf(room);
     const link = element('a', { href: addressOfPage('conference.html', { name }) }, isolated(titleOf(name)));
-    return element('li', {}, link, invited && element('span', { class: 'note' }, t('invited')));
+    const note = element('span', { class: 'note' }, invited && t('invited'));
+    if (role === 'owner') startOf(client, name).then(start => note.append(start), () => {}); // The link works without it.
+    return element('li', {}, link, note);
   }));
+}
+
+/**
+ * Only hosts and participants may ask for it.
+ * @param {import('../actor-cluster-client.js').ClusterClient} client
+ * @param {string} name
+ */
+async function startOf(client, name) {
+  const { starts = 0 } = /** @type {{starts?: number}} */ (await client.conference(name, { onItems() {}, onEnded() {} }).state());
+  return starts > Date.now() ? new Date(starts).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' }) : '';
 }

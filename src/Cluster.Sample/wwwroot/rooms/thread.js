@@ -21,6 +21,7 @@ export class Thread {
   /** @param {ClusterClient} client */
   constructor(client) {
     this.#client = client;
+    this.#input.addEventListener('input', () => sessionStorage.setItem(this.#draftKey, this.#input.value));
     onUse('thread-earlier', () => this.#read());
     onUse('thread-say', () => this.#send());
     onUse('thread-close', () => this.#leave());
@@ -39,7 +40,7 @@ export class Thread {
    */
   async open(room, root) {
     this.#shown = { room, root: root.seq, before: 0, messages: new Map([[root.seq, root]]) };
-    this.#input.value = '';
+    this.#input.value = sessionStorage.getItem(this.#draftKey) ?? '';
     $('thread').hidden = false;
     this.#draw();
     this.#input.focus();
@@ -71,6 +72,8 @@ export class Thread {
     if (isAtEnd) list.scrollTop = list.scrollHeight;
   }
 
+  get #draftKey() { return `draft ${this.#client.user} ${this.#shown?.room} ${this.#shown?.root}`; }
+
   #leave() {
     this.close();
     $('text').focus();
@@ -89,6 +92,7 @@ export class Thread {
     const [shown, text] = [this.#shown, this.#input.value];
     if (!shown || text.trim() === '') return;
     this.#input.value = '';
+    sessionStorage.removeItem(this.#draftKey);
     try {
       await this.#client.say(shown.room, text, { reply: shown.root });
     } catch (error) {
