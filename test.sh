@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds everything, checks the formatting, runs the tests, and ends with "N passed, N failed". Needs the .NET 10 SDK; installs the rest.
-# ./test.sh --quick: only the tests that need no browser, balancer, other outside program, mount or namespace. Installs nothing.
+# ./test.sh --quick: only the tests that need no browser, balancer, other outside program, mount, namespace or idle cores. Installs nothing.
 # ./test.sh --days-ahead 730 [other arguments]: the same with the wall clock of every process set forward.
 # ./test.sh --without-media: leaves out the tests with a real media server and browsers, and does not install these.
 # ./test.sh --long: only what ./test.sh leaves out for time: some failure scenarios, Firefox, simulcast, and every benchmark once and small.
@@ -47,7 +47,7 @@ finish() {
 
 self_contained_tests() {
   say "Tests that need no outside program, in two processes at once: a third would overload two cores"
-  run_tests Cluster.MultiNode.Tests --filter 'Needs!=root&Needs!=program&Duration!=long' &
+  run_tests Cluster.MultiNode.Tests --filter 'Needs!=root&Needs!=program&Needs!=cores&Duration!=long' &
   for name in Client Core Gateway SignalR; do run_tests "Cluster.$name.Tests"; done
   wait
   for name in Client Core Gateway SignalR MultiNode; do count_tests "Cluster.$name.Tests"; done
@@ -190,8 +190,8 @@ wait $format || fail "run: dotnet format ActorCluster.sln"
 
 self_contained_tests
 
-say "Tests with outside programs, mounts and network namespaces"
-run_tests Cluster.MultiNode.Tests --filter '(Needs=root|Needs=program)&Duration!=long'
+say "Tests with outside programs, mounts and network namespaces, and those that need both cores"
+run_tests Cluster.MultiNode.Tests --filter '(Needs=root|Needs=program|Needs=cores)&Duration!=long'
 count_tests Cluster.MultiNode.Tests
 
 if [ $media = yes ]; then

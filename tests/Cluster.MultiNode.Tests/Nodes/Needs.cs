@@ -10,4 +10,7 @@ internal static class Needs
 
     /// <summary>A program that <c>./test.sh</c> would have to install.</summary>
     public const string Program = "program";
+
+    /// <summary>Both cores, with no other tests beside it: it holds several nodes that start or recover at once to a time limit.</summary>
+    public const string Cores = "cores";
 }

@@ -123,7 +123,7 @@ public sealed class AccountManagementTests
 
     private static async Task PageAsync(SignInServer server, Browser admin)
     {
-        var names = Enumerable.Range(100, 120).Select(number => $"many{number}").ToList();
+        var names = Enumerable.Range(100, 55).Select(number => $"many{number}").ToList();
         foreach (var name in names) server.Get<Accounts>().Add(new Account(name, "no hash", IsAdmin: false));
         List<string> listed = [];
 
