@@ -29,7 +29,8 @@ run() {
 
 if [ "${1:-}" = --beside ]; then
   for release in releases/*; do
-    checkout=$(./build-release.sh "$(basename "$release")") && dotnet "Programs/$out/Promise.Programs.dll" beside "$here/.." "$checkout" || exit 1
+    checkout=$(./build-release.sh "$(basename "$release")") &&
+      dotnet "Programs/$out/Promise.Programs.dll" beside "$here/.." "$checkout" "$release/corrected.json" || exit 1
   done
   exit 0
 fi

@@ -31,8 +31,8 @@ switch (args)
         return await Check.RunAsync(args[0], new ReleasedDatabases(new Build(checkout), release, scratch.Folder).Checks());
     case ["surface", var checkout, var release]:
         return await Check.RunAsync(args[0], new Surface(new Build(checkout), release, scratch.Folder).Checks());
-    case ["beside", var checkout, var released]:
-        return await Check.RunAsync(args[0], new Beside(new Build(checkout), new Build(released), scratch.Folder).Checks());
+    case ["beside", var checkout, var released, var corrected]:
+        return await Check.RunAsync(args[0], new Beside(new Build(checkout), new Build(released), corrected, scratch.Folder).Checks());
     case ["record", var checkout, var release]:
         await new Surface(new Build(checkout), release, scratch.Folder).WriteAsync();
         await new ReleasedDatabases(new Build(checkout), release, scratch.Folder).WriteAsync();

@@ -3,7 +3,7 @@ using ActorCluster.Tests.Shared;
 namespace Promise.Current;
 
 /// <summary>A released server and this build in one cluster, as during a rolling update and its way back.</summary>
-internal sealed class Beside(Build build, Build released, string folder)
+internal sealed class Beside(Build build, Build released, string corrected, string folder)
 {
     public IEnumerable<Check> Checks() =>
     [
@@ -42,7 +42,10 @@ internal sealed class Beside(Build build, Build released, string folder)
             !$"{await Web.JsonAsync(old.Address, "GET /account/me")}".Contains("\"code\"", StringComparison.Ordinal));
         var ofOld = await EveryFeature.ReadAsync(old.Address);
         ofOld["job"]!.AsObject().Remove("node"); // The node that answers.
-        Recorded.ExpectIn(await EveryFeature.ReadAsync(current.Address), ofOld);
+        // The release counted a user's own messages as unread.
+        foreach (var own in ofOld["ann: 'cmd':'rooms'"]!["rooms"]!.AsArray().Where(own => $"{own!["room"]}".StartsWith("room", StringComparison.Ordinal)))
+            own!["unread"] = 0;
+        Recorded.ExpectIn(await EveryFeature.ReadAsync(current.Address), Recorded.Corrected(ofOld, corrected));
         Expect.Equal("wilma", await UserAsync(current.Address, cookie));
         Expect.Equal("wilma", await UserAsync(old.Address, await Web.CookieAsync(current.Address, "sign-in", "wilma")));
 
