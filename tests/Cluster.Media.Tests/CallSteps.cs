@@ -57,9 +57,11 @@ internal static class CallSteps
 
     public static ILocator Picture(this IPage page, string user, string kind = "camera") => page.Locator($"video[data-user^='{user}'][data-kind={kind}]");
 
-    public static Task SeesAsync(this IPage page, string user, string kind = "camera") => Expect(page.Picture(user, kind)).ToBeVisibleAsync(ChatSteps.Within(20));
+    public static Task SeesAsync(this IPage page, string user, string kind = "camera") =>
+        Expect(page.Picture(user, kind)).ToBeVisibleAsync(ChatSteps.Within(20));
 
-    public static Task ReadsAsync(this IPage page, string selector, string text) => Expect(page.Locator(selector)).ToContainTextAsync(text, new() { Timeout = 15_000 });
+    public static Task ReadsAsync(this IPage page, string selector, string text) =>
+        Expect(page.Locator(selector)).ToContainTextAsync(text, new() { Timeout = 15_000 });
 
     /// <summary>Polls something that the browser's own waits cannot.</summary>
     public static async Task UntilAsync(string what, Func<Task<bool>> holds, int seconds = 30)

@@ -18,11 +18,13 @@ export const DEEDS = {
     node.drains
       ? { label: t('Undrain'), question: t('Let {node} take its share again?', { node: node.name }), action: 'undrain', body: { node: node.name } }
       : {
-        label: t('Drain'), question: t('Empty {node}?', { node: node.name }), follows: t('Rooms, conferences and controllers go to other nodes. Its clients stay connected.'),
+        label: t('Drain'), question: t('Empty {node}?', { node: node.name }),
+        follows: t('Rooms, conferences and controllers go to other nodes. Its clients stay connected.'),
         action: 'drain', body: { node: node.name }, field: { name: 'within', label: t('Spread over seconds'), value: '0' },
       },
     {
-      label: t('Set mode'), question: t('Change the mode of {node}?', { node: node.name }), follows: t('A front end gives away its rooms; a back end sends away its clients.'),
+      label: t('Set mode'), question: t('Change the mode of {node}?', { node: node.name }),
+      follows: t('A front end gives away its rooms; a back end sends away its clients.'),
       action: 'mode', body: { node: node.name }, field: { name: 'mode', label: t('Mode'), choices: MODES, value: node.mode },
     },
   ],
@@ -31,19 +33,28 @@ export const DEEDS = {
     action: 'switch', body: { controller: name, term }, field: target(members, node),
   }],
   rooms: ({ room, shard, node }, members) => [{
-    label: t('Move'), question: t('Move {room}?', { room }), follows: t('All rooms of shard {shard} go with it, and stay there until its pin in Settings is reset.', { shard }),
+    label: t('Move'), question: t('Move {room}?', { room }),
+    follows: t('All rooms of shard {shard} go with it, and stay there until its pin in Settings is reset.', { shard }),
     action: 'move', body: { shard }, field: target(members, node),
   }],
   conferences: ({ conference, node }, members) => [{
     label: t('Move'), question: t('Move {conference}?', { conference }), follows: t('Its people connect to the other media server before they leave this one.'),
     action: 'move', body: { conference }, field: target(members, node),
   }],
-  kinds: ({ kind }) => [{ label: t('Submit'), question: t('Queue a job {kind}?', { kind }), action: 'submit', body: { kind }, field: { name: 'input', label: t('Input') } }],
+  kinds: ({ kind }) => [{
+    label: t('Submit'), question: t('Queue a job {kind}?', { kind }),
+    action: 'submit', body: { kind }, field: { name: 'input', label: t('Input') },
+  }],
   jobs: ({ id, kind, state }) => state === 'Done' ? [] : [['Queued', 'Running'].includes(state)
-    ? { label: t('Cancel job'), question: t('Cancel {kind} {id}?', { kind, id: `${id}` }), follows: t('What it has done so far stays done.'), action: 'cancel', body: { id } }
+    ? {
+      label: t('Cancel job'), question: t('Cancel {kind} {id}?', { kind, id: `${id}` }),
+      follows: t('What it has done so far stays done.'), action: 'cancel', body: { id },
+    }
     : { label: t('Retry'), question: t('Queue {kind} {id} again?', { kind, id: `${id}` }), action: 'retry', body: { id } }],
   settings: ({ key, value, from }) => [
-    ...from === 'operator' ? [{ label: t('Reset'), question: t('Let the configuration decide {key} again?', { key }), action: 'settings', body: { [key]: null } }] : [],
+    ...from === 'operator'
+      ? [{ label: t('Reset'), question: t('Let the configuration decide {key} again?', { key }), action: 'settings', body: { [key]: null } }]
+      : [],
     { label: t('Change'), question: t('Change {key} on all nodes?', { key }), action: 'settings', body: {}, field: { name: key, label: t('Value'), value } },
   ],
 };

@@ -118,7 +118,10 @@ export class ConferenceMedia {
     const all = kind => others.filter(user => this.#sends(user, kind)).map(user => ({ user, kind }));
     const isMuted = ({ user }) => this.#conference.people.get(user).muted; // Last in line: who is not received is never heard to speak, and would never get a place.
     const cameras = all('camera');
-    for (const camera of cameras) if (this.#sizes.isSmall(this.#shown.get(keyOf(camera.user, 'camera'))?.element, cameras.length, performance.now(), globalThis.innerWidth)) camera.small = true;
+    for (const camera of cameras) {
+      const element = this.#shown.get(keyOf(camera.user, 'camera'))?.element;
+      if (this.#sizes.isSmall(element, cameras.length, performance.now(), globalThis.innerWidth)) camera.small = true;
+    }
     return [...all('audio').sort((a, b) => isMuted(a) - isMuted(b)).slice(0, VOICES_MAX), ...[...all('screen'), ...cameras].slice(0, PICTURES_MAX)];
   }
 
@@ -136,7 +139,8 @@ export class ConferenceMedia {
         const [track, sender] = [this.#tracks.get(kind) ?? null, sending.senders.get(kind)];
         if (sender) await sender.replaceTrack(track);
         else if (track) {
-          sending.senders.set(kind, sending.pc.addTransceiver(track, { direction: 'sendonly', sendEncodings: kind === 'camera' ? cameraEncodings(this.simulcast, this.#cameraScale) : [{}] }).sender);
+          const sendEncodings = kind === 'camera' ? cameraEncodings(this.simulcast, this.#cameraScale) : [{}];
+          sending.senders.set(kind, sending.pc.addTransceiver(track, { direction: 'sendonly', sendEncodings }).sender);
           isNew = true;
         }
       }
@@ -373,7 +377,9 @@ async function settled(former, next) {
 /** Calls back with an element that plays the track as soon as it has something to show or to be heard. */
 function play(track, start, then) {
   const begin = () => {
-    const element = Object.assign(document.createElement(track.kind), { autoplay: true, playsInline: true, muted: track.kind === 'video', srcObject: new MediaStream([track]) });
+    const element = Object.assign(document.createElement(track.kind), {
+      autoplay: true, playsInline: true, muted: track.kind === 'video', srcObject: new MediaStream([track]),
+    });
     element.addEventListener('loadeddata', () => then(element), { once: true });
     start(element);
   };

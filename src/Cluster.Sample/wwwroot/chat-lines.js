@@ -7,8 +7,6 @@ import { callOf } from './rooms/calls.js';
 import { isFor, textOf } from './rooms/message-text.js';
 import { avatarOf, nameOf, named } from './shell/names.js';
 
-export { isFor };
-
 const EMOJIS = ['👍', '❤️', '😂', '🎉'];
 const NOTES = {
   created: values => tNodes('{user} made the room', values),

@@ -1,8 +1,8 @@
 // Notifications of the desktop for what somebody says to whoever uses the chat page.
 
-import { isFor } from './chat-lines.js';
 import { t } from './language.js';
 import { $ } from './page.js';
+import { isFor } from './rooms/message-text.js';
 import { nameOf } from './shell/names.js';
 
 const isThere = 'Notification' in window;

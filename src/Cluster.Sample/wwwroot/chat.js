@@ -48,7 +48,10 @@ $('browse').addEventListener('click', () => {
   $('chat').dataset.view = 'room';
 });
 $('home-back').addEventListener('click', () => { $('chat').dataset.view = 'rooms'; });
-$('call').addEventListener('click', () => attempt(() => startCall(client, current.key, current.kind === 'direct' ? `${nameOf(client.user)}, ${current.label}` : current.label)));
+$('call').addEventListener('click', () => {
+  const title = current.kind === 'direct' ? `${nameOf(client.user)}, ${current.label}` : current.label;
+  attempt(() => startCall(client, current.key, title));
+});
 $('room-link').addEventListener('click', () => copyLink(linkTo(current.key)));
 $('more').addEventListener('click', () => thread.close());
 addEventListener('hashchange', () => { if (rooms) attempt(follow); });
@@ -126,7 +129,8 @@ function show(room) {
 }
 
 async function leave(room) {
-  if (room.kind === 'private' && !room.isInvited && !await sure(t('Leave {room}? You can come back only when somebody invites you.', { room: room.label }), t('Leave'))) return;
+  const question = t('Leave {room}? You can come back only when somebody invites you.', { room: room.label });
+  if (room.kind === 'private' && !room.isInvited && !await sure(question, t('Leave'))) return;
   await rooms.leave(room);
   if (room === current) show(null);
 }
@@ -239,7 +243,9 @@ async function start() {
   rooms.onStreamed = (room, item) => thread.take(room.key, item);
   writer = new Writer(client, room => { if (room === current) messages.showPending(); });
   own = new OwnStatus(client);
-  search = new Search(client, { form: $('search'), input: $('wanted'), facts: $('found-facts'), list: $('found'), rooms: $('rooms') }, { labelOf: key => rooms.all.get(key)?.label ?? key, choose: showFound, roomNow: () => current?.key });
+  search = new Search(client, { form: $('search'), input: $('wanted'), facts: $('found-facts'), list: $('found'), rooms: $('rooms') }, {
+    labelOf: key => rooms.all.get(key)?.label ?? key, choose: showFound, roomNow: () => current?.key,
+  });
   people.onChange = showPeople;
   about.onMembers = () => watch();
   rooms.onList = showList;

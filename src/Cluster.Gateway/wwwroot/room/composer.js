@@ -1,6 +1,6 @@
 // The text box with its files, for new messages, replies and edits.
 
-import { button, element, isolated } from './dom.js';
+import { button, element, isComposing, isolated } from './dom.js';
 
 /** @import { Draft } from './outbox.js' */
 /**
@@ -13,8 +13,6 @@ import { button, element, isolated } from './dom.js';
 
 const FILES_MAX = 10;
 const TEXT_MAX = 8000;
-/** Safari reports the Enter that ends a composition with this code, after `isComposing` has become false. */
-const IME_KEY_CODE = 229;
 
 export class Composer {
   #listener;
@@ -115,7 +113,7 @@ export class Composer {
 
   /** @param {KeyboardEvent} event */
   #keyDown(event) {
-    if (event.isComposing || event.keyCode === IME_KEY_CODE) return;
+    if (isComposing(event)) return;
     if (event.key === 'Enter' && !event.shiftKey) this.#submit();
     else if (event.key === 'Escape' && (this.#reply || this.#edit)) this.#cancel();
     else return;

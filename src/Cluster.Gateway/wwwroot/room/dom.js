@@ -41,3 +41,12 @@ export const isolated = (text, attributes) => element('bdi', attributes, text);
 export function setText(node, text) {
   if (node.textContent !== text) node.textContent = text;
 }
+
+/** Safari reports the key that ends a composition with this code, after `isComposing` has become false. */
+const IME_KEY_CODE = 229;
+
+/**
+ * Whether a key belongs to an input method, which takes Enter to confirm a word and Escape to drop it.
+ * @param {KeyboardEvent} event
+ */
+export const isComposing = event => event.isComposing || event.keyCode === IME_KEY_CODE;

@@ -3,14 +3,7 @@
 import { t } from '../language.js';
 import { attempt, notice } from '../page.js';
 
-/** Safari reports the key that ends a composition with this code, after `isComposing` has become false. */
-const IME_KEY_CODE = 229;
-
-/**
- * Whether a key belongs to an input method, which takes Enter to confirm a word and Escape to drop it.
- * @param {KeyboardEvent} event
- */
-export const isComposing = event => event.isComposing || event.keyCode === IME_KEY_CODE;
+export { isComposing } from '../room/dom.js';
 
 /**
  * @template {HTMLElement} Found
