@@ -81,15 +81,15 @@ if [ "$*" = --quick ]; then
   finish
 fi
 
-install() { # what, package, why
+install() { # what, package, why, options of apt-get
   say "Installing $1: $3"
   if [ "$(id -u)" = 0 ]; then as_root=""; elif command -v sudo >/dev/null 2>&1; then as_root="sudo"; else fail "$1 is missing; install it: apt-get install $2"; fi
   # These packages would start a server of their own; the tests start theirs.
-  case $2 in haproxy | nginx | redis-server | pgbouncer | coturn)
+  case $2 in haproxy | nginx | redis-server | pgbouncer | coturn | prometheus)
     echo "Its service stays off: systemctl unmask $2"
     $as_root mkdir -p /etc/systemd/system && $as_root ln -s /dev/null "/etc/systemd/system/$2.service" ;;
   esac
-  $as_root apt-get update -qq && $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$2" >/dev/null || fail "$1 could not be installed; install it: apt-get install $2"
+  $as_root apt-get update -qq && $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "${@:4}" "$2" >/dev/null || fail "$1 could not be installed; install it: apt-get install $2"
 }
 command -v node >/dev/null 2>&1 || install Node.js nodejs "the browser client is held to the same vectors as the others"
 if ! command -v initdb >/dev/null 2>&1 && ! ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1; then
@@ -143,6 +143,7 @@ install_programs() {
   done
   [ -x /usr/sbin/pgbouncer ] || install PgBouncer pgbouncer "nodes are run through it"
   command -v turnserver >/dev/null 2>&1 || install coturn coturn "it must take the credentials that browsers get"
+  command -v promtool >/dev/null 2>&1 || install Prometheus prometheus "it reads /metrics and the alert rules" --no-install-recommends
   command -v npm >/dev/null 2>&1 || install npm npm "it packs the browser SDK, and installs the tools that check it"
   [ $media = yes ] || return 0
   say "Janus and Chromium, where they are missing: conferences are held in browsers"

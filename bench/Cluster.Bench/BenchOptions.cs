@@ -18,23 +18,30 @@ namespace ActorCluster.Bench;
 internal sealed record BenchOptions(string Name, int Rooms, int Callers, double Seconds, int Runs, int Nodes, int Kill, bool Peer, bool Postgres, string? Input, bool Json)
 {
     public const string Usage = "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] " +
-        "[--runs R=5] [--nodes 3] [--kill K] [--shape small|medium] [--connections N=100000] " +
+        "[--runs R=5] [--warm-up S] [--nodes 3] [--kill K] [--awake N] [--shape small|medium|large] [--connections N=100000] " +
         "[--messages N] [--no-index] [--peer] [--postgres] [--input FILE] [--json]";
 
     /// <summary>The rooms of a row that has WebSocket clients.</summary>
     public Shape Shape { get; init; } = Shape.Medium;
 
+    /// <summary>Rooms that are active on the node that <c>failover</c> kills; null for a few.</summary>
+    public int? Awake { get; init; }
+
     /// <summary>The smaller size of <c>backplane-groups</c>.</summary>
     public int Connections { get; init; } = 100_000;
 
-    /// <summary>The size of the history in <c>search</c> and <c>erasure</c>; null for their own.</summary>
+    /// <summary>The size of the history in <c>rooms</c>, <c>search</c> and <c>erasure</c>; null for their own.</summary>
     public int? Messages { get; init; }
 
-    /// <summary>For the nodes of the rows <c>persist-*</c>.</summary>
+    /// <summary>For the nodes of the rows <c>persist-*</c>, <c>chat*</c> and <c>overload</c>.</summary>
     public string[] Settings { get; init; } = [];
 
-    /// <summary>The runtime compiles hot code anew for about 15 s; short runs do without that.</summary>
-    public double WarmUpSeconds => Math.Min(15, 2 * Seconds * Seconds);
+    /// <summary>The runtime compiles hot code anew for the first half minute; short runs do without that.</summary>
+    public double WarmUpSeconds
+    {
+        get => field > 0 ? field : Math.Min(15, 2 * Seconds * Seconds);
+        init;
+    }
 
     /// <summary>Reads the command line.</summary>
     /// <exception cref="ArgumentException">One line that says what is wrong.</exception>
@@ -50,6 +57,8 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
                 "--json" => options with { Json = true },
                 "--postgres" => options with { Postgres = true },
                 "--shape" => options with { Shape = Shape.Named(Value()) },
+                "--warm-up" => options with { WarmUpSeconds = Number(argument, Value(), 1, 600) },
+                "--awake" => options with { Awake = Number(argument, Value(), 1, 100_000) },
                 "--connections" => options with { Connections = Number(argument, Value(), 10, 1_000_000) },
                 "--messages" => options with { Messages = Number(argument, Value(), 10_000, 100_000_000) },
                 "--no-index" => options with { Settings = ["--Cluster:Search:Index=false"] },

@@ -14,6 +14,8 @@ internal sealed class Servers : IAsyncDisposable
 
     private Servers(NodeSet nodes, Speakers speakers, string? postgres) => (Nodes, Speakers, _postgres) = (nodes, speakers, postgres);
 
+    public static string Sample { get; } = Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll");
+
     public NodeSet Nodes { get; }
 
     public Speakers Speakers { get; }
@@ -21,7 +23,7 @@ internal sealed class Servers : IAsyncDisposable
     /// <summary>All are members and are talked to when this returns.</summary>
     public static async Task<Servers> StartAsync(int count, string folder, string? postgres)
     {
-        var nodes = new NodeSet(count, Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"), folder, postgres);
+        var nodes = new NodeSet(count, Sample, folder, postgres);
         try
         {
             await nodes.StartAllAsync(default).ConfigureAwait(false);

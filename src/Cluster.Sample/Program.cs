@@ -33,6 +33,7 @@ static WebApplication Build(string[] args)
         console.UseUtcTimestamp = true;
     });
     builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
+    builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None); // Else each connection keeps an activity and a log scope.
     builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.None); // A start that fails is told in one line.
     builder.Logging.AddFilter("Akka.Hosting", LogLevel.None);
     if (builder.Configuration["urls"] is null && builder.Configuration["http_ports"] is null) builder.WebHost.UseUrls(DefaultUrl);
@@ -51,7 +52,8 @@ static WebApplication Build(string[] args)
     });
     builder.Services.AddSignIn(builder.Configuration);
     builder.Services.AddOperators();
-    if (builder.Configuration[SampleTelemetry.Endpoint] is { Length: > 0 }) builder.Services.AddOtlp(builder.Configuration["Cluster:Node:Name"] ?? Environment.MachineName);
+    var telemetry = new SampleTelemetry(builder.Configuration);
+    telemetry.AddTo(builder.Services);
     builder.Services.AddAkka("collab", akka => akka
         .WithClusterNode(builder.Configuration.GetSection("Cluster"), defaults =>
         {
@@ -73,6 +75,7 @@ static WebApplication Build(string[] args)
         }));
 
     var app = builder.Build();
+    telemetry.Serve(app);
     app.UseDefaultFiles();
     app.UseStaticFiles();
     app.UseWebSockets();

@@ -14,6 +14,7 @@ internal static class Usage
           --Cluster:Data FOLDER          this node's files; data by default
           --Cluster:Store:Postgres TEXT  the database of nodes on several machines; else SQLite in the data folder
           --Cluster:SecretFile FILE      holds the secret that all nodes share
+          --Metrics:SecretFile FILE      holds the bearer token of /metrics, which is off without one
 
         Settings also come from appsettings.json and the environment (Cluster__Node__Name). docs/operations.md lists them all.
         """;

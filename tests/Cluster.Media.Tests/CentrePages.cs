@@ -63,6 +63,9 @@ internal static class CentrePages
         Assert.Equal(0, await page.Row("audit", "drain").CountAsync());
 
         await page.ClickAsync("#parts >> text=Nodes");
+        await page.Row("usage", "node2", "MB", "%").WaitForAsync();
+        await page.Locator("#charts .legend", new() { HasText = "node2" }).WaitForAsync();
+        Assert.Equal(6, await page.Locator("#charts figure").CountAsync());
         await nodes[1].KillAsync();
         await page.Row("nodes", "node2", "✗ out").WaitForAsync();
         await page.Row("controllers", "node2 is down: its process has ended").WaitForAsync();

@@ -8,11 +8,15 @@ namespace ActorCluster.Bench.Chat;
 /// <summary>Rooms of WebSocket clients, spread over the nodes. A message counts for each client that it reaches.</summary>
 internal sealed class Audience : IDisposable
 {
+    private static readonly TimeSpan SilentFor = TimeSpan.FromSeconds(5);
+
     private readonly Member[] _members;
     private readonly Shape _shape;
     private readonly Dialect _dialect;
     private volatile bool _isFlooding;
     private long _said;
+    private long _busy;
+    private long _failed;
 
     private Audience(Dialect dialect, Shape shape)
     {
@@ -41,7 +45,7 @@ internal sealed class Audience : IDisposable
     public Task<Turn> FloodAsync(int speakers, double seconds, int[] servers) => MeasureAsync(servers, async () =>
     {
         _isFlooding = true;
-        foreach (var member in _members.Take(speakers)) await member.SayAsync().ConfigureAwait(false);
+        foreach (var member in _members.Take(Math.Min(speakers, _shape.SpeakersMax))) await member.SayAsync().ConfigureAwait(false);
         await Task.Delay(TimeSpan.FromSeconds(seconds)).ConfigureAwait(false);
         _isFlooding = false;
     });
@@ -62,20 +66,28 @@ internal sealed class Audience : IDisposable
 
     public string RoomOf(int member) => $"room{member % _shape.Rooms}";
 
-    /// <summary>The window closes when all that was said has reached everybody.</summary>
+    /// <summary>The window closes when all that was accepted has reached everybody, or nothing arrives any more.</summary>
     private async Task<Turn> MeasureAsync(int[] servers, Func<Task> talk)
     {
         foreach (var member in _members) member.Waits = new Latencies();
         var framesBefore = _members.Sum(m => m.Frames);
+        (_said, _busy, _failed) = (0, 0, 0);
         var (before, own, close) = (Delivered, Environment.CpuUsage.TotalTime, Window.Open(servers));
         await talk().ConfigureAwait(false);
-        for (var since = Stopwatch.GetTimestamp(); Delivered != Interlocked.Read(ref _said) * Members; await Task.Delay(2).ConfigureAwait(false))
-            if (Stopwatch.GetElapsedTime(since).TotalSeconds > 30) throw new TimeoutException($"{Delivered} of {_said * Members} were delivered at {_dialect.Path}.");
+        var ended = Stopwatch.GetTimestamp();
+        for (var (seen, seenAt) = (before, ended); Missing() > 0 && Stopwatch.GetElapsedTime(seenAt) < SilentFor; await Task.Delay(2).ConfigureAwait(false))
+            if (Delivered is var now && now != seen) (seen, seenAt) = (now, Stopwatch.GetTimestamp());
         var (window, clients, waits) = (close(Delivered - before), Environment.CpuUsage.TotalTime - own, _members.Select(m => m.Waits).ToList());
         return new Turn(window, clients.TotalMicroseconds / window.Operations, Latencies.Percentile(waits, 0.5), Latencies.Percentile(waits, 0.99))
         {
             DeliveriesPerFrame = window.Operations / (_members.Sum(m => m.Frames) - framesBefore),
+            Said = _said,
+            Busy = _busy,
+            Failed = _failed,
+            KeptUp = Missing() <= 0 && _busy + _failed == 0 && Stopwatch.GetElapsedTime(ended) < SilentFor,
         };
+
+        long Missing() => ((Interlocked.Read(ref _said) - Interlocked.Read(ref _busy) - Interlocked.Read(ref _failed)) * Members) - (Delivered - before);
     }
 
     /// <summary>Deliveries in a window, what of the CPU for each was the clients', and the time from saying to delivery.</summary>
@@ -83,6 +95,17 @@ internal sealed class Audience : IDisposable
     {
         /// <summary>How well the servers batch. A frame is one write to a socket.</summary>
         public double DeliveriesPerFrame { get; init; }
+
+        public long Said { get; init; }
+
+        /// <summary>Messages that were rejected as <c>Busy</c>, with a time to wait.</summary>
+        public long Busy { get; init; }
+
+        /// <summary>Messages that met with any other error, or a closed connection.</summary>
+        public long Failed { get; init; }
+
+        /// <summary>All that was said has reached everybody, within seconds.</summary>
+        public bool KeptUp { get; init; }
     }
 
     private sealed class Member
@@ -109,12 +132,19 @@ internal sealed class Audience : IDisposable
         public Latencies Waits { get; set; } = new();
 
         /// <summary>A text begins with a sign that nothing else has, its speaker and its time.</summary>
-        public ValueTask SayAsync(long? due = null)
+        public async ValueTask SayAsync(long? due = null)
         {
             Interlocked.Increment(ref _audience._said);
             var text = $"~{_number:0000}{due ?? Stopwatch.GetTimestamp():x16}".PadRight(TextCharacters, 'x');
             var frame = _audience._dialect.Say(Interlocked.Increment(ref _id), _audience.RoomOf(_number), text);
-            return Socket.SendAsync(Encoding.UTF8.GetBytes(frame).AsMemory(), WebSocketMessageType.Text, true, default);
+            try
+            {
+                await Socket.SendAsync(Encoding.UTF8.GetBytes(frame).AsMemory(), WebSocketMessageType.Text, true, default).ConfigureAwait(false);
+            }
+            catch (WebSocketException)
+            {
+                Interlocked.Increment(ref _audience._failed); // A server that cannot keep up may close connections.
+            }
         }
 
         private async Task ReadAsync()
@@ -126,9 +156,29 @@ internal sealed class Audience : IDisposable
                 length += part.Count;
                 if (!part.EndOfMessage) continue;
                 Frames++;
-                if (Take(buffer.AsSpan(0, length)) && _audience._isFlooding) await SayAsync().ConfigureAwait(false);
+                if (IsRejection(buffer.AsSpan(0, length), out var waitMs)) _ = RetryAsync(waitMs);
+                else if (Take(buffer.AsSpan(0, length)) && _audience._isFlooding) await SayAsync().ConfigureAwait(false);
                 length = 0;
             }
+        }
+
+        /// <summary>A speaker of a flood goes on after the time that the server names.</summary>
+        private async Task RetryAsync(int? waitMs)
+        {
+            Interlocked.Increment(ref waitMs is null ? ref _audience._failed : ref _audience._busy);
+            if (!_audience._isFlooding) return;
+            await Task.Delay(waitMs ?? 100).ConfigureAwait(false);
+            if (_audience._isFlooding) await SayAsync().ConfigureAwait(false);
+        }
+
+        private static bool IsRejection(ReadOnlySpan<byte> frame, out int? busyForMs)
+        {
+            busyForMs = null;
+            if (!frame.StartsWith("{\"op\":\"err\""u8)) return false;
+            var field = "\"afterMs\":"u8;
+            if (frame.IndexOf("\"code\":\"Busy\""u8) > 0 && frame.IndexOf(field) is > 0 and var at)
+                busyForMs = int.Parse(frame[(at + field.Length)..^1], CultureInfo.InvariantCulture);
+            return true;
         }
 
         /// <summary>True if his own was among them.</summary>

@@ -11,14 +11,13 @@ internal sealed record Side(Dialect Dialect, IReadOnlyList<Uri> Nodes, Func<int[
 /// <summary>Measures two chat servers in turns: at full load, at half of their own, and at a light one.</summary>
 internal static class Comparison
 {
-    private const int LightMessages = 200;
-
     public static async Task<Figure> RunAsync(string name, BenchOptions options, Side ourSide, Side theirSide)
     {
         using var ourCrowd = await Audience.GatherAsync(ourSide.Dialect, ourSide.Nodes, options.Shape).ConfigureAwait(false);
         using var theirCrowd = await Audience.GatherAsync(theirSide.Dialect, theirSide.Nodes, options.Shape).ConfigureAwait(false);
+        var cold = new List<double>();
         foreach (var crowd in (Audience[])[ourCrowd, theirCrowd])
-            await crowd.FloodAsync(options.Callers, options.WarmUpSeconds, []).ConfigureAwait(false);
+            cold.Add((await crowd.FloodAsync(options.Callers, options.WarmUpSeconds, []).ConfigureAwait(false)).Window.Rate);
 
         var (ours, theirs) = (new List<Loads>(), new List<Loads>());
         for (var run = 0; run < options.Runs; run++)
@@ -32,6 +31,12 @@ internal static class Comparison
             P99Us = Window.Median(ours.Select(l => l.Half.P99Us)),
             More = new Dictionary<string, double>
             {
+                ["kept_up"] = ours.Average(l => l.KeptUp),
+                ["peer_kept_up"] = theirs.Average(l => l.KeptUp),
+                ["cold"] = cold[0],
+                ["peer_cold"] = cold[1],
+                ["peer_p50_us"] = Window.Median(theirs.Select(l => l.Half.P50Us)),
+                ["peer_p99_us"] = Window.Median(theirs.Select(l => l.Half.P99Us)),
                 ["peer_cpu_us_per_op"] = Window.Median(theirs.Select(l => l.Full.Window.CpuUsPerOp)),
                 ["light_cpu_us_per_op"] = Window.Median(ours.Select(l => l.Light.Window.CpuUsPerOp)),
                 ["peer_light_cpu_us_per_op"] = Window.Median(theirs.Select(l => l.Light.Window.CpuUsPerOp)),
@@ -45,7 +50,8 @@ internal static class Comparison
                 ["nodes"] = options.Nodes,
                 ["rooms"] = options.Shape.Rooms,
                 ["members"] = options.Shape.Members,
-                ["speakers"] = options.Callers,
+                ["speakers"] = Math.Min(options.Callers, options.Shape.SpeakersMax),
+                ["index"] = options.Settings.Length == 0,
                 ["runs"] = options.Runs,
             },
         };
@@ -54,7 +60,7 @@ internal static class Comparison
         {
             var full = await crowd.FloodAsync(options.Callers, options.Seconds, servers).ConfigureAwait(false);
             var half = await crowd.PaceAsync(full.Window.Rate / 2, options.Seconds, servers).ConfigureAwait(false);
-            var light = await crowd.PaceAsync(LightMessages * options.Shape.Members, options.Seconds, servers).ConfigureAwait(false);
+            var light = await crowd.PaceAsync(options.Shape.LightLoad, options.Seconds, servers).ConfigureAwait(false);
             if (!options.Json) Console.Error.WriteLine($"{who}: {Told(full)}; {Told(half)}; {Told(light)}");
             return new Loads(full, half, light);
         }
@@ -62,7 +68,11 @@ internal static class Comparison
 
     private static string Told(Audience.Turn turn) =>
         $"{turn.Window.Rate:0}/s at {turn.Window.CpuUsPerOp:0.0} us (clients {turn.ClientUs:0.0}), {turn.DeliveriesPerFrame:0.00} a frame, " +
-        $"p50 {turn.P50Us / 1000:0.00} ms, p99 {turn.P99Us / 1000:0.0} ms";
+        $"p50 {turn.P50Us / 1000:0.00} ms, p99 {turn.P99Us / 1000:0.0} ms{(turn.KeptUp ? "" : ", DID NOT KEEP UP")}";
 
-    private sealed record Loads(Audience.Turn Full, Audience.Turn Half, Audience.Turn Light);
+    private sealed record Loads(Audience.Turn Full, Audience.Turn Half, Audience.Turn Light)
+    {
+        /// <summary>At which share of the three.</summary>
+        public double KeptUp => new[] { Full, Half, Light }.Average(turn => turn.KeptUp ? 1 : 0);
+    }
 }

@@ -21,7 +21,7 @@ internal static class Chats
 
     private static async Task<Figure> RunAsync(string name, BenchOptions options, TempFolder folder, PostgresServer? store)
     {
-        await using var nodes = new NodeSet(options.Nodes, Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"), folder.Path, store?.ConnectionString);
+        await using var nodes = new NodeSet(options.Nodes, Servers.Sample, folder.Path, store?.ConnectionString, options.Settings);
         await nodes.StartAllAsync(default).ConfigureAwait(false);
         using var peers = new Children();
         var (redis, hubs, all) = (await peers.StartRedisAsync(folder.Path).ConfigureAwait(false), new List<Uri>(), Enumerable.Range(0, options.Nodes).ToList());

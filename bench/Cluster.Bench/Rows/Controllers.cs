@@ -20,7 +20,7 @@ internal static class Controllers
         using var server = options.Postgres ? PostgresServer.Durable() : null;
         await using var sink = await EffectSink.MakeAsync(folder.Path).ConfigureAwait(false);
         var (kills, switches) = (new List<double>(), new List<double>());
-        await using (var nodes = new NodeSet(options.Nodes, Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"), folder.Path, server?.ConnectionString, "--Sample:Beacon", sink.Path))
+        await using (var nodes = new NodeSet(options.Nodes, Servers.Sample, folder.Path, server?.ConnectionString, "--Sample:Beacon", sink.Path))
         {
             using var http = new HttpClient { Timeout = s_limit };
             for (var run = 0; run < options.Runs; run++)

@@ -27,7 +27,7 @@ internal static class Expiries
         using var whole = await WholeStore.OpenAsync(store, writes: true).ConfigureAwait(false);
         var journal = store.Table(JournalSchema.Journal);
         await whole.Db.RunAsync($"UPDATE {journal} SET created = created - {TimeSpan.FromDays(400).Ticks}").ConfigureAwait(false);
-        await Scale.CopyRoomAsync(store, options.Rooms - 1).ConfigureAwait(false);
+        await SleepingRooms.CopyRoomAsync(store, options.Rooms - 1).ConfigureAwait(false);
 
         await using var node = await BenchNode.StartAsync("bench", folder.Path, server?.ConnectionString).ConfigureAwait(false);
         await node.Rooms.JoinAsync("awake", "ann").ConfigureAwait(false);

@@ -19,7 +19,7 @@ internal static class IdleClients
         var (ours, bare, hub) = (new List<double>(), new List<double>(), new List<double>());
         for (var run = 0; run < options.Runs; run++)
         {
-            await using (var nodes = new NodeSet(1, Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"), Directory.CreateDirectory(Path.Combine(folder.Path, $"{run}")).FullName))
+            await using (var nodes = new NodeSet(1, Servers.Sample, Directory.CreateDirectory(Path.Combine(folder.Path, $"{run}")).FullName))
             {
                 await nodes.StartAllAsync(default).ConfigureAwait(false);
                 ours.Add(await BytesAsync(Dialect.Ours, nodes[0].Clients, nodes.ProcessOf(0), clients).ConfigureAwait(false));

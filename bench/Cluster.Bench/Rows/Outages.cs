@@ -8,9 +8,13 @@ namespace ActorCluster.Bench.Rows;
 internal static class Outages
 {
     /// <summary>From SIGKILL of one node until every room answers.</summary>
-    public static Task<Figure> FailoverAsync(BenchOptions options, TempFolder folder) => RunAsync("failover", options, folder, null, KillAsync, Window.Median);
+    public static Task<Figure> FailoverAsync(BenchOptions options, TempFolder folder) => options.Awake is null
+        ? RunAsync("failover", options, folder, null, KillAsync, Window.Median)
+        : FullFailovers.RunAsync("failover", options, folder, onPostgres: false);
 
-    public static Task<Figure> FailoverPostgresAsync(BenchOptions options, TempFolder folder) => OnPostgresAsync("failover-postgres", options, folder, KillAsync);
+    public static Task<Figure> FailoverPostgresAsync(BenchOptions options, TempFolder folder) => options.Awake is null
+        ? OnPostgresAsync("failover-postgres", options, folder, KillAsync)
+        : FullFailovers.RunAsync("failover-postgres", options, folder, onPostgres: true);
 
     /// <summary>The same while another node is frozen, since the same moment. Its own users do not count: their clients find out in their own time.</summary>
     public static Task<Figure> FailoverFrozenAsync(BenchOptions options, TempFolder folder) => OnPostgresAsync("failover-frozen", options, folder, async (servers, victim) =>

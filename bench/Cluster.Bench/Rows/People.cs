@@ -58,7 +58,7 @@ internal static class People
     /// <summary>From the kill until the last client of the node is welcomed by another one.</summary>
     public static async Task<Figure> ReturnAsync(BenchOptions options, TempFolder folder)
     {
-        await using var nodes = new NodeSet(options.Nodes, Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"), folder.Path);
+        await using var nodes = new NodeSet(options.Nodes, Servers.Sample, folder.Path);
         var (seconds, refused) = (new List<double>(), 0);
         for (var run = 0; run < options.Runs; run++)
         {

@@ -17,7 +17,7 @@ internal static class Visits
 
     public static async Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
     {
-        await using var nodes = new NodeSet(1, Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"), folder.Path);
+        await using var nodes = new NodeSet(1, Servers.Sample, folder.Path);
         await nodes.StartAllAsync(default).ConfigureAwait(false);
         await using (var bob = new ClusterClient(new ClusterClientOptions { Hosts = [nodes[0].Clients], User = "bob" }))
         {

@@ -136,14 +136,18 @@ internal sealed class NodeSet : IAsyncDisposable
     }
 
     /// <summary>Indices of the members that are up, the oldest first, as one of them says.</summary>
-    public async Task<IReadOnlyList<int>> ByAgeAsync(CancellationToken stopping)
+    public async Task<IReadOnlyList<int>> ByAgeAsync(CancellationToken stopping) =>
+        [.. (await IncarnationsAsync(stopping).ConfigureAwait(false)).Select(member => Array.FindIndex(_nodes, n => n.Address.Name == member.Name))];
+
+    /// <summary>The members that are up, the oldest first, as one of them says.</summary>
+    public async Task<IReadOnlyList<(long Incarnation, string? Name)>> IncarnationsAsync(CancellationToken stopping)
     {
         var witness = Array.Find(_nodes, n => n.State == NodeState.Up) ?? throw new CouldNotRunException("No node is up.");
         using var status = JsonDocument.Parse(await _http.GetStringAsync(new Uri(witness.Address.Clients, "/cluster/status"), stopping).ConfigureAwait(false));
         return
         [
-            .. status.RootElement.GetProperty("members").EnumerateArray().Where(m => m.GetProperty("status").GetString() == "up").OrderBy(m => m.GetProperty("incarnation").GetInt64())
-                .Select(m => Array.FindIndex(_nodes, n => n.Address.Name == m.GetProperty("name").GetString())),
+            .. status.RootElement.GetProperty("members").EnumerateArray().Where(m => m.GetProperty("status").GetString() == "up")
+                .Select(m => (m.GetProperty("incarnation").GetInt64(), m.GetProperty("name").GetString())).Order(),
         ];
     }
 

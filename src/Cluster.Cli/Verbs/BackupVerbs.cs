@@ -28,6 +28,8 @@ internal static class BackupVerbs
         var shelf = new BackupShelf(given.GetRequiredValue(Shelf));
         var made = await Backup.MakeAsync(StoreOption.AddressOf(given), shelf, DateTimeOffset.UtcNow, default).ConfigureAwait(false);
         if (given.GetValue(Keep) is { } count) shelf.Keep(count, made);
+        // For the control centre. The audit below reports a database that takes no writes.
+        await new BackupFolder(StoreOption.AddressOf(given), given.GetRequiredValue(Shelf)).NoteAsync(made).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return Told(given, "made", made, [], await AuditAsync(given, $"backup to {made.Folder}").ConfigureAwait(false));
     }
 

@@ -18,6 +18,8 @@ internal sealed class Views(NodeState node, AdminSources sources, StoreSession d
     {
         "nodes" => await new NodeViews(node, sources, db).ReadAsync().ConfigureAwait(false),
         "load" => await new NodeViews(node, sources, db).LoadAsync(asked.Needed("node")).ConfigureAwait(false),
+        "usage" => await new UsageViews(node, db).NowAsync().ConfigureAwait(false),
+        "history" => await new UsageViews(node, db).HistoryAsync().ConfigureAwait(false),
         "rooms" => await new RoomViews(node, db, asked, _most).RoomsAsync().ConfigureAwait(false),
         "conferences" => await new RoomViews(node, db, asked, _most).ConferencesAsync().ConfigureAwait(false),
         "jobs" => await JobsAsync(new JobTable(node.Store, db)).ConfigureAwait(false),
@@ -26,7 +28,7 @@ internal sealed class Views(NodeState node, AdminSources sources, StoreSession d
         "audit" => new() { ["audit"] = await new AuditTable(node.Store, db).NewestAsync(_most).ConfigureAwait(false) },
         "erasures" => await ErasuresAsync(new ErasureTable(node.Store)).ConfigureAwait(false),
         _ => throw new ArgumentException(
-            $"There is no view '{view}'; there are overview, nodes, rooms, conferences, jobs, events, settings, audit, erasures and bundle."),
+            $"There is no view '{view}'; there are overview, nodes, usage, history, rooms, conferences, jobs, events, settings, audit, erasures and bundle."),
     };
 
     /// <summary>The user is named by <c>of</c>, because a server may know its caller by <c>user</c> in the query.</summary>

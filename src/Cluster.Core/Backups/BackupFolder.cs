@@ -3,6 +3,9 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Backups;
 
+/// <summary>When the newest backup was made, and on which machine and in which folder.</summary>
+internal sealed record LastBackup(DateTimeOffset At, string Folder);
+
 /// <summary>Notices a backup folder that would not survive what backups are for, such as the empty mount point of a share that is gone.</summary>
 internal sealed class BackupFolder(StoreAddress store, string folder)
 {
@@ -16,6 +19,11 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
 
     public static IEnumerable<string> Statements(StoreAddress store) =>
         [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(folder TEXT PRIMARY KEY, made_at BIGINT NOT NULL)"];
+
+    /// <summary>Null if none was ever made.</summary>
+    public static async Task<LastBackup?> LastAsync(StoreAddress store, StoreSession db) => (await db.ReadAsync(
+        row => new LastBackup(DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)), row.GetString(1)),
+        $"SELECT made_at, folder FROM {store.Table(Table)} ORDER BY made_at DESC LIMIT 1").ConfigureAwait(false)).FirstOrDefault();
 
     /// <summary>For a folder without backups: a warning if some were made in it; else null.</summary>
     public async Task<string?> VanishedAsync(StoreSession db) =>

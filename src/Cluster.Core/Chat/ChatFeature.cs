@@ -31,6 +31,6 @@ internal sealed class ChatFeature(NodeState node, RoomServices rooms) : RoomKind
     protected override Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan)
     {
         var placement = ShardRegions.NewPlacement(Node, new ShardHomes(Node.Store, Node.Events));
-        return ChatRoomRegion.StartAsync(context.System, plan, Rooms.Settings, Rooms.Journal, placement, Rooms.Notice);
+        return ChatRoomRegion.StartAsync(context.System, plan, Rooms.Settings, Rooms.Owners, placement);
     }
 }

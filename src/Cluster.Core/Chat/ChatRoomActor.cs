@@ -1,13 +1,10 @@
 using ActorCluster.Rooms;
+using Akka.Actor;
 
 namespace ActorCluster.Chat;
 
 /// <summary>The actor of a public room, a private room or a direct conversation.</summary>
-internal sealed class ChatRoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time, Action<string> notice)
-    : RoomActor(room, journal, retention, time, notice, new ChatRoom(room))
+internal sealed class ChatRoomActor(string room, RoomOwnerSetup setup) : RoomActor(room, setup, new ChatRoom(room))
 {
-    public ChatRoomActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time)
-        : this(room, journal, retention, time, static _ => { })
-    {
-    }
+    public static Props PropsOf(string room, RoomOwnerSetup setup) => RoomOwnerSetup.PropsOf(() => new ChatRoomActor(room, setup));
 }

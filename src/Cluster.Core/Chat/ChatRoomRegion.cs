@@ -21,16 +21,6 @@ internal static class ChatRoomRegion
 
     /// <summary>Starts this node's region, or its proxy where the node has not the role. Call it once the node is a member.</summary>
     public static Task<IActorRef> StartAsync(
-        ActorSystem system, RegionPlan plan, RoomSettings settings, RoomJournal journal, IShardAllocationStrategy? placement = null, Action<string>? notice = null)
-    {
-        var retention = new RoomRetention(settings.JournalAge, settings.JournalRows);
-        return ShardRegions.StartAsync(
-            system,
-            plan,
-            room => Props.Create<ChatRoomActor>(room, journal, retention, TimeProvider.System, notice ?? (static _ => { })), // An expression would be compiled for each room.
-            Extractor,
-            settings.PassivateAfter,
-            StopRoom.Instance,
-            placement);
-    }
+        ActorSystem system, RegionPlan plan, RoomSettings settings, RoomOwnerSetup owners, IShardAllocationStrategy? placement = null) =>
+        ShardRegions.StartAsync(system, plan, room => ChatRoomActor.PropsOf(room, owners), Extractor, settings.PassivateAfter, StopRoom.Instance, placement);
 }

@@ -19,7 +19,7 @@ internal static class RoomWarmUp
         try
         {
             using var over = new CancellationTokenSource(Patience);
-            await LiveAsync(RoomActor.SnapshotWorthwhile, over.Token).ConfigureAwait(false); // Ends with a snapshot.
+            await LiveAsync(SnapshotRule.TailMax / 4, over.Token).ConfigureAwait(false); // Ends with a snapshot.
             await LiveAsync(1, over.Token).ConfigureAwait(false);
             await LiveAsync(1, over.Token).ConfigureAwait(false); // The first that reads a snapshot and an event behind it.
         }
@@ -45,7 +45,7 @@ internal static class RoomWarmUp
 
         async Task LiveAsync(int messages, CancellationToken over)
         {
-            var owner = system.ActorOf(Props.Create<ChatRoomActor>(room, journal, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System));
+            var owner = system.ActorOf(ChatRoomActor.PropsOf(room, new RoomOwnerSetup(journal, new RoomRetention(TimeSpan.Zero, 0))));
             try
             {
                 var client = new ClientId((UInt128)Random.Shared.NextInt64());

@@ -18,7 +18,7 @@ namespace ActorCluster.Commands;
 
 /// <summary>Rooms, conferences and presence as this node reaches them: sends, repeats what is not answered, and hands on what it is told.</summary>
 /// <remarks>It may be asked before its node is in: calls wait then, for as long as for any answer.</remarks>
-internal sealed class ChatHost : IChatHost, IAsyncDisposable
+internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
 {
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50);
 
@@ -27,20 +27,25 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     private readonly RoomJournal _journal;
     private readonly TimeProvider _time;
     private readonly CallTable _calls;
-    private readonly CallOutbox _outbox;
-    private readonly RoomListeners _listeners = new();
+    private readonly RoomPost _post = new();
+    private readonly LoadLimit _load = new();
+    private readonly RoomRoutes _routes;
+    private readonly RoomSubscriptions _subscriptions;
     private readonly PresenceHoldings _holdings = new();
     private readonly PresenceWatches _watches = new();
     private readonly ITimer _clock;
     private readonly Lock _reconnecting = new();
     private volatile Life? _life;
-    private int _ticking;
 
     public ChatHost(INodeView node, RoomSettings settings, RoomJournal journal, TimeProvider? time = null)
     {
         (_node, _settings, _journal, _time) = (node, settings, journal, time ?? TimeProvider.System);
         _calls = new CallTable(settings.CallsPerRoomMax, settings.CallsMax);
-        _outbox = new CallOutbox(Tell);
+        var outbox = new CallOutbox(Tell, (home, mail) => home.Actor.Tell(mail, _post.Self));
+        _routes = new RoomRoutes(outbox, static room => ConferenceKey.Is(room) ? null : ChatRoomRegion.ShardOf(room));
+        _subscriptions = new RoomSubscriptions(_routes, settings.PassivateAfter);
+        _routes.Ahead = room => _subscriptions.TakeDue(room, NowMs);
+        Owners = new RoomOwnerSetup(journal, new RoomRetention(settings.JournalAge, settings.JournalRows)) { Notice = Notice, Post = _post };
         Search = new MessageSearch(journal);
         _clock = _time.CreateTimer(_ => SendAgain(), null, Tick, Tick);
     }
@@ -50,6 +55,9 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     public MessageSearch Search { get; }
 
     IMessageSearch IChatHost.Search => Search;
+
+    /// <summary>For the actors of the rooms that this node hosts.</summary>
+    public RoomOwnerSetup Owners { get; }
 
     public Meters? Meters { get; init; }
 
@@ -70,7 +78,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     public void Start(ActorSystem system, IActorRef? rooms, IActorRef? presence, IActorRef? conferences = null)
     {
         var actor = system.ActorOf(Props.Create(() => new ChatHostActor(this)), PresenceRegion.Holder);
-        _life = new Life(system, actor, rooms, presence, conferences, Cluster.Get(system).SelfUniqueAddress);
+        _post.Open(actor, Read);
+        _life = new Life(system, actor, rooms, presence, conferences, Cluster.Get(system).SelfUniqueAddress) { RoomsEnded = EndOf(rooms) };
         SendAgain();
     }
 
@@ -79,17 +88,15 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     {
         lock (_reconnecting)
         {
-            if (_life is { } life) _life = life with { Rooms = rooms, Presence = presence, Conferences = conferences };
+            if (_life is { } life) _life = life with { Rooms = rooms, Presence = presence, Conferences = conferences, RoomsEnded = EndOf(rooms) };
         }
     }
 
-    public Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after)
-    {
-        var first = new RoomCall(room, _calls.NextNumber(), command, id, after);
-        return Spans.AreWanted || Meters?.TimesCalls == true ? CallSpans.AroundAsync(first, SendAsync, Meters) : SendAsync(first);
+    public Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after) =>
+        ExecuteAsync(new RoomCall(room, _calls.NextNumber(), command, id, after), ofAClient: false, inline: false);
 
-        Task<RoomReply> SendAsync(RoomCall call) => Call(new PendingCall<RoomReply>(call.Number, call.Room, call) { GiveUpAtMs = GiveUpAtMs() });
-    }
+    public Task<RoomReply> ExecuteForClientAsync(string room, RoomCommand command, CommandId id, long after, bool inline) =>
+        ExecuteAsync(new RoomCall(room, _calls.NextNumber(), command, id, after), ofAClient: true, inline);
 
     public Task<RoomStanding> StandingAsync(string room, string user, bool withState = false)
     {
@@ -97,11 +104,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         return Call(new PendingCall<RoomStanding>(number, room, new RoomQuestion(room, number, user, withState)) { GiveUpAtMs = GiveUpAtMs() });
     }
 
-    public void Follow(string room, IRoomListener listener)
-    {
-        _listeners.Add(room, listener);
-        if (_life is { } life) life.Region(room)?.Tell(new RoomListen(room) { Attending = listener.Attending }, life.Actor);
-    }
+    public void Follow(string room, IRoomListener listener) => _subscriptions.Follow(room, listener, NowMs);
 
     /// <summary>Sends a room something that is not answered; it may get lost.</summary>
     public void Tell(IRoomMessage message)
@@ -111,7 +114,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public void Unfollow(string room, IRoomListener listener)
     {
-        if (_listeners.Remove(room, listener) is { } owner && _life is { } life) owner.Tell(new RoomListen(room, Stop: true), life.Actor);
+        if (_subscriptions.Unfollow(room, listener, NowMs) is { } owner && _life is { } life) owner.Tell(new RoomListen(room, Stop: true), life.Actor);
     }
 
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => ReadAsync(() => _journal.ReadAsync(room, after, limit));
@@ -194,32 +197,6 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         foreach (var call in _calls.Close()) call.Fail(HostFailure.Unavailable, "This node is stopping; the call may have taken effect.");
     }
 
-    internal void Answered(in RoomAnswer answer)
-    {
-        if (answer.Failure is not { } failure)
-        {
-            _calls.Remove(answer.Number)?.Answer(answer.Reply ?? (object)answer.Standing!);
-            return;
-        }
-        if (_calls.Find(answer.Number) is not { } call) return;
-        var isFirst = call.Trouble is null;
-        call.Trouble = failure;
-        if (failure.Kind == HostFailure.StoreUnavailable) _journal.Health.Suspect(); // Another node's disk is this node's too.
-        switch (failure.Kind)
-        {
-            // Its next owner is there already, or what it comes behind was on its way.
-            case HostFailure.Unavailable or HostFailure.OutOfOrder when isFirst:
-                Send(call, NowMs);
-                break;
-            case HostFailure.Unavailable or HostFailure.StoreUnavailable:
-            case HostFailure.OutOfOrder when call.Message is RoomCall late && _calls.IsWaiting(late.Room, late.Id with { Sequence = late.After }):
-                break;
-            default:
-                _calls.Remove(answer.Number)?.Fail(failure.Kind, failure.Text);
-                break;
-        }
-    }
-
     internal void Answered(PresenceAnswer answer) => _calls.Remove(answer.Number)?.Answer(answer.People);
 
     internal void Answered(PresenceNews news) => _watches.News(news);
@@ -227,30 +204,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     /// <summary>Whom this node holds of a bucket that asks; null while it is not in.</summary>
     internal PresenceAnnouncement? Held(PresenceRequest request) => _life is { } life ? _holdings.Answer(request.Bucket, life.Self) : null;
 
-    internal void News(RoomNews news)
-    {
-        foreach (var listener in _listeners.Of(news.Room)) listener.News(news.Items);
-    }
-
-    /// <summary>Returns the room's former owner, if he was another one.</summary>
-    internal IActorRef? Listening(RoomListening listening, IActorRef owner)
-    {
-        var former = _listeners.Owned(listening.Room, owner);
-        foreach (var listener in _listeners.Of(listening.Room)) listener.Following(listening.Head, listening.Members);
-        return former;
-    }
-
-    internal void OwnerGone(IActorRef owner)
-    {
-        foreach (var listener in _listeners.Gone(owner)) listener.OwnerGone();
-    }
-
     internal void Noticed(string user) => RoomsChanged?.Invoke(user);
-
-    internal void Typing(RoomTyping typing)
-    {
-        foreach (var listener in _listeners.Of(typing.Room)) listener.Typing(typing.User);
-    }
 
     private async Task<bool> WriteAsync(StoreStatement statement)
     {
@@ -288,67 +242,13 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     private static bool IsOfTheStore(Exception cause) => cause is DbException or TimeoutException or IOException;
 
-    private long GiveUpAtMs() => NowMs + (long)_settings.AskTimeout.TotalMilliseconds;
-
-    private static HostException NotHosted(PendingCall call)
-    {
-        var method = call.Message is not IRoomMessage message ? "WithPresence" : ConferenceKey.Is(message.Room) ? "WithConferences" : "WithChatRooms";
-        return new HostException(HostFailure.NotHosted, $"This server does not host that. Call {method}() inside AddAkka.");
-    }
-
-    private Task<T> Call<T>(PendingCall<T> call)
-    {
-        if (_life is { } life && life.For(call) is null) return Task.FromException<T>(NotHosted(call));
-        if (!_calls.TryAdd(call)) return Task.FromException<T>(_calls.IsClosed ? new HostException(HostFailure.Unavailable, "This node is stopping; ask another one.") : new HostException(HostFailure.Busy, $"Too many calls to {call.Target} wait for an answer. Repeat it later."));
-        if (call.Message is IRoomMessage first)
-        {
-            call.Sent(NowMs);
-            _outbox.Add(first);
-        }
-        else
-        {
-            Send(call, NowMs);
-        }
-        return call.Task;
-    }
-
-    private void Send(PendingCall call, long nowMs)
-    {
-        call.Sent(nowMs);
-        if (_life is { } life) life.For(call)?.Tell(call.Message, life.Actor);
-    }
-
-    private void SendAgain()
-    {
-        if (Interlocked.Exchange(ref _ticking, 1) != 0) return;
-        try
-        {
-            var now = NowMs;
-            var (again, over) = _calls.Due(now);
-            foreach (var call in again) Send(call, now);
-            foreach (var call in over) GiveUp(call);
-            if (_life is not { Presence: { } presence } life) return;
-            foreach (var held in _holdings.News(life.Self, TimeSpan.FromMilliseconds(now))) presence.Tell(held, life.Actor);
-            foreach (var watch in _watches.Due(TimeSpan.FromMilliseconds(now))) presence.Tell(watch, life.Actor);
-        }
-        finally
-        {
-            Volatile.Write(ref _ticking, 0);
-        }
-    }
-
-    private void GiveUp(PendingCall call)
-    {
-        var (kind, why) = call.Trouble is { } trouble ? (trouble.Kind, trouble.Text)
-            : _life is null ? (HostFailure.Unavailable, "This node is no member yet.")
-            : WithoutHosts((call.Message as IRoomMessage)?.Room) is { } nobody ? (HostFailure.Unavailable, nobody)
-            : _node.State == HostState.StoreAway ? (HostFailure.StoreUnavailable, "The database is unavailable.")
-            : (HostFailure.Timeout, $"{call.Target} did not answer.");
-        call.Fail(kind, $"{why} Given up after {_settings.AskTimeout.TotalSeconds:0.###} s; the call may have taken effect.");
-    }
+    private static Task EndOf(IActorRef? region) => region?.WatchAsync() ?? Task.CompletedTask;
 
     private sealed record Life(ActorSystem System, IActorRef Actor, IActorRef? Rooms, IActorRef? Presence, IActorRef? Conferences, UniqueAddress Self)
     {
+        /// <summary>The region of a node that leaves ends before the node does.</summary>
+        public required Task RoomsEnded { get; init; }
+
         public IActorRef? For(PendingCall call) => call.Message is IRoomMessage message ? Region(message.Room) : Presence;
 
         public IActorRef? Region(string room) => ConferenceKey.Is(room) ? Conferences : Rooms;

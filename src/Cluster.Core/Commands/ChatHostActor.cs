@@ -1,3 +1,4 @@
+using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using Akka.Actor;
@@ -11,21 +12,21 @@ internal sealed class ChatHostActor(ChatHost host) : UntypedActor
     {
         switch (message)
         {
-            case RoomAnswers answers:
-                foreach (var answer in answers.Items) host.Answered(answer);
+            case RoomMail mail:
+                host.Read(mail, host.PeerOf(Sender, Context.Watch));
                 break;
-            case RoomNews news:
-                host.News(news);
+            case RoomHere here:
+                host.Heard(here, host.PeerOf(Sender, Context.Watch));
+                break;
+            case RoomAnswers or RoomNews or RoomTyping:
+                host.Heard((IWire)message, from: null);
                 break;
             case RoomListening listening:
-                if (host.Listening(listening, Sender) is { } former) Context.Unwatch(former);
+                if (host.Listening(listening, from: null, Sender) is { } former) Context.Unwatch(former);
                 Context.Watch(Sender);
                 break;
             case Terminated gone:
-                host.OwnerGone(gone.ActorRef);
-                break;
-            case RoomTyping typing:
-                host.Typing(typing);
+                host.Gone(gone.ActorRef);
                 break;
             case PresenceNotice notice:
                 host.Noticed(notice.User);

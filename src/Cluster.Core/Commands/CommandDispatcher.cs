@@ -48,6 +48,7 @@ internal sealed class CommandDispatcher(IChatHost host)
 
     private ValueTask<Result<T>> Handle<T>(Caller caller, Request<T> request)
     {
+        if (!caller.IsTrusted && request.Cost != RateCost.None && !host.TryAdmit()) return new(Rejections.Overloaded());
         var cost = caller.IsTrusted || Limits is null ? RateCost.None : request.Cost;
         if (cost != RateCost.None && Limits!.Count(caller.User, request.Room, cost) is { } busy) return new(busy);
         var running = Run(request, new RequestContext(caller, host, Media, Users) { Policy = Policy, ListsRooms = ListsRooms, GuestLinks = GuestLinks });

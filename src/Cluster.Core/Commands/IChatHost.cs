@@ -8,4 +8,7 @@ namespace ActorCluster.Commands;
 internal interface IChatHost : IRoomHost, IPresenceHost
 {
     IMessageSearch Search { get; }
+
+    /// <summary>False if rooms cannot keep up, so that a client's change is to be rejected.</summary>
+    bool TryAdmit() => true;
 }

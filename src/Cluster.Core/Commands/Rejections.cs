@@ -7,6 +7,11 @@ namespace ActorCluster.Commands;
 /// <summary>The rejections that many requests share, with their messages for people.</summary>
 internal static class Rejections
 {
+    /// <summary>Clients come back at different times.</summary>
+    public static int BusyForMs => Random.Shared.Next(250, 1_000);
+
+    public static Rejection Overloaded() => new(nameof(HostFailure.Busy), "The server is overloaded; send it again later.") { RetryAfterMs = BusyForMs };
+
     public static Rejection Of(RoomRefusal refusal, string room) => new(refusal.ToString(), Explain(refusal, room));
 
     public static Rejection Of(RoomReply refused, string room) => refused.Remark == ReplyRemark.HostAway

@@ -21,6 +21,9 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     /// <inheritdoc cref="JoinCommand.Device" />
     public ulong Device { get; init; }
 
+    /// <summary>The caller runs no code of the application's after the answer, and never blocks.</summary>
+    public bool ContinuesInline { get; init; }
+
     public override CommandIntent? Intent => Command.Intent;
 
     /// <summary>Nobody must wait to leave, or to protect themselves or a conference.</summary>
@@ -52,7 +55,9 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
             if (blocked is not []) return blocked is null ? Rejections.DatabaseUnavailable() : Rejections.Of(RoomRefusal.Blocked, Room!);
         }
 
-        var reply = await context.Host.ExecuteAsync(Room!, AsSent(context), Id, After).ConfigureAwait(false);
+        var reply = await (context.Caller.IsTrusted
+            ? context.Host.ExecuteAsync(Room!, AsSent(context), Id, After)
+            : context.Host.ExecuteForClientAsync(Room!, AsSent(context), Id, After, ContinuesInline)).ConfigureAwait(false);
         if (!ChangesOwnList(Command, reply)) return Result.Of(reply);
         var hides = Command is LeaveCommand && RoomKey.KindOf(Room!) == RoomKind.Direct && reply.Members > 0;
         if (hides && !await context.Host.HideAsync(Room!, Command.User, reply.Head).ConfigureAwait(false)) return Rejections.DatabaseUnavailable();

@@ -28,13 +28,13 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     private bool _isChoosing;
     private bool _isSure; // That the store has the same node. The answer to a choice may have been lost with the former owner.
 
-    public ConferenceActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time, Action<string> notice, ConferenceMedia? media)
-        : this(room, journal, retention, time, notice, media, new Conference())
+    public ConferenceActor(string room, RoomOwnerSetup setup, ConferenceMedia? media)
+        : this(room, setup, media, new Conference())
     {
     }
 
-    private ConferenceActor(string room, RoomJournal journal, RoomRetention retention, TimeProvider time, Action<string> notice, ConferenceMedia? media, Conference conference)
-        : base(room, journal, retention, time, notice, conference) => (_name, _conference, _media, _time) = (ConferenceKey.NameOf(room), conference, media, time);
+    private ConferenceActor(string room, RoomOwnerSetup setup, ConferenceMedia? media, Conference conference)
+        : base(room, setup, conference) => (_name, _conference, _media, _time) = (ConferenceKey.NameOf(room), conference, media, setup.Time);
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -46,7 +46,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         Timers.StartPeriodicTimer(nameof(Look), Look.Instance, LookEvery);
     }
 
-    protected override void OnCommand(object message)
+    protected override void OnCommand(object message, IActorRef sender)
     {
         switch (message)
         {
@@ -73,10 +73,10 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 break;
             case RoomCall call:
                 _attendance.Heard(call.Command.User, Now);
-                if (_conference.Members == 0) _cameBy = (Sender.Path.Address.HasLocalScope ? Cluster.Get(Context.System).SelfAddress : Sender.Path.Address).ToString();
+                if (_conference.Members == 0) _cameBy = (sender.Path.Address.HasLocalScope ? Cluster.Get(Context.System).SelfAddress : sender.Path.Address).ToString();
                 break;
         }
-        base.OnCommand(message);
+        base.OnCommand(message, sender);
         SeeToMedia();
     }
 

@@ -16,17 +16,13 @@ internal static class ConferenceRegion
 
     /// <summary>Starts this node's region, or its proxy if the node lacks the role.</summary>
     public static Task<IActorRef> StartAsync(
-        ActorSystem system, RegionPlan plan, RoomSettings settings, RoomJournal journal, IShardAllocationStrategy placement, Action<string> notice,
-        ConferenceMedia? media)
-    {
-        var retention = new RoomRetention(settings.JournalAge, settings.JournalRows);
-        return ShardRegions.StartAsync(
+        ActorSystem system, RegionPlan plan, RoomSettings settings, RoomOwnerSetup owners, IShardAllocationStrategy placement, ConferenceMedia? media) =>
+        ShardRegions.StartAsync(
             system,
             plan,
-            room => Props.Create<ConferenceActor>(room, journal, retention, TimeProvider.System, notice, media),
+            room => RoomOwnerSetup.PropsOf(() => new ConferenceActor(room, owners, media)),
             HashCodeMessageExtractor.Create(Shards, message => (message as IRoomMessage)?.Room),
             settings.PassivateAfter,
             StopRoom.Instance,
             placement);
-    }
 }

@@ -49,7 +49,7 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
     {
         // There is none in an application without AddClusterServices.
         var media = context.Services.GetService<IMediaRooms>() is { } places ? new ConferenceMedia(places, life => Node.AddressOf(life) is not null) : null;
-        return ConferenceRegion.StartAsync(context.System, plan, Rooms.Settings, Rooms.Journal, ShardRegions.NewPlacement(Node), Rooms.Notice, media);
+        return ConferenceRegion.StartAsync(context.System, plan, Rooms.Settings, Rooms.Owners, ShardRegions.NewPlacement(Node), media);
     }
 
     private void ServeMedia(NodeContext context, NodeLife life, IMediaServer server, IMediaRooms places)

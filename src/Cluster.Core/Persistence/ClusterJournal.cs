@@ -16,22 +16,10 @@ internal sealed class ClusterJournal : SqlWriteJournal
     private readonly ConcurrentDictionary<string, Task> _writing = new(StringComparer.Ordinal);
     private readonly ExtendedActorSystem _system = (ExtendedActorSystem)Context.System;
     private readonly JournalStore _store = JournalStore.Of(Context.System);
-    private readonly string[] _delete;
 
     public ClusterJournal(Config config)
         : base(config)
     {
-        var (journal, tags) = (_store.Address.Table(JournalSchema.Journal), _store.Address.Table(JournalSchema.Tags));
-        // The newest event stays for its number, marked.
-        _delete =
-        [
-            $"""
-            DELETE FROM {journal} WHERE persistence_id = @id AND sequence_number <= @to
-            AND sequence_number < (SELECT max(sequence_number) FROM {journal} WHERE persistence_id = @id)
-            """,
-            $"UPDATE {journal} SET deleted = TRUE WHERE persistence_id = @id AND sequence_number <= @to",
-            $"DELETE FROM {tags} WHERE persistence_id = @id AND sequence_nr <= @to",
-        ];
     }
 
     /// <summary>Waits for what is being written of the same actor: a new life must see it.</summary>
@@ -68,8 +56,7 @@ internal sealed class ClusterJournal : SqlWriteJournal
     }
 
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken) =>
-        _store.WriteAsync(
-            new StatementWork([.. _delete.Select(sql => new StoreStatement(sql, ("id", persistenceId), ("to", toSequenceNr)))], cancellationToken));
+        _store.WriteAsync(new StatementWork(JournalRows.DeleteUpTo(_store.Address, persistenceId, toSequenceNr), cancellationToken));
 
     private async Task WriteAsync(EventsWork events)
     {

@@ -19,7 +19,7 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
         {
             const string Key = $"{JournalSetup.Journal}.replay-filter.mode";
             if (node.System?.Settings.Config.GetString(Key, "off") is not (null or "off") and var mode)
-                yield return $"{Key} is '{mode}', which drops acknowledged events of a room that returns to a node. Give off.";
+                yield return $"{Key} is '{mode}', which drops acknowledged events of a persistent actor that returns to a node. Give off.";
         }
     }
 

@@ -40,7 +40,10 @@ internal sealed class StoreQueue
         {
             if (_isClosed) return null;
             for (var rows = 0; rows < RowsMax && _writes.TryDequeue(out var write); rows += write.Rows)
+            {
+                write.Seal();
                 taken.Add(write);
+            }
             if (_writes.Count > 0) _some.Release();
         }
         if (taken.FindAll(w => w.IsGivenUp) is { Count: > 0 } late)

@@ -1,22 +1,31 @@
 using System.Runtime.InteropServices;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Gathers the calls to a room that come while the thread pool is busy, so that they cross the link as one message. Waits for no clock; thread-safe.</summary>
+/// <summary>
+/// Gathers the calls that come while the thread pool is busy: those to one room become one message, and those to one node one mail. Waits for no
+/// clock; thread-safe.
+/// </summary>
 /// <remarks><see cref="CallTable"/> bounds it.</remarks>
-internal sealed class CallOutbox(Action<IRoomMessage> send) : IThreadPoolWorkItem
+/// <param name="toRegion">Takes what goes through this node's shard regions.</param>
+/// <param name="toNode">Takes what goes straight to another node.</param>
+internal sealed class CallOutbox(Action<IRoomMessage> toRegion, Action<MailPeer, RoomMail> toNode) : IThreadPoolWorkItem
 {
     private readonly Lock _lock = new();
-    private Dictionary<string, List<IRoomMessage>> _waiting = new(StringComparer.Ordinal);
-    private Dictionary<string, List<IRoomMessage>> _leaving = new(StringComparer.Ordinal);
+    private readonly Dictionary<MailPeer, List<IWire>> _mail = [];
+    private Dictionary<(string Room, MailPeer? Home), List<IRoomMessage>> _waiting = [];
+    private Dictionary<(string Room, MailPeer? Home), List<IRoomMessage>> _leaving = [];
     private bool _isQueued;
 
     /// <summary>Questions go this way too, or they would overtake the call before them.</summary>
-    public void Add(IRoomMessage call)
+    /// <param name="call">What is sent.</param>
+    /// <param name="home">The room's node; null to let the region find it.</param>
+    public void Add(IRoomMessage call, MailPeer? home = null)
     {
         lock (_lock)
         {
-            (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, call.Room, out _) ??= []).Add(call);
+            (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, (call.Room, home), out _) ??= []).Add(call);
             if (_isQueued) return;
             _isQueued = true;
         }
@@ -26,12 +35,18 @@ internal sealed class CallOutbox(Action<IRoomMessage> send) : IThreadPoolWorkIte
     void IThreadPoolWorkItem.Execute()
     {
         lock (_lock) (_waiting, _leaving) = (_leaving, _waiting);
-        foreach (var calls in _leaving.Values)
+        foreach (var ((_, home), calls) in _leaving)
         {
-            if (calls.Count == 1 || calls.Exists(call => call is not RoomCall)) calls.ForEach(send);
-            else SendBundled([.. calls.Cast<RoomCall>()]);
+            foreach (var message in calls.Count == 1 || calls.Exists(call => call is not RoomCall) ? calls : Bundled(calls))
+            {
+                if (home is null or { IsSelf: true }) toRegion(message);
+                else (CollectionsMarshal.GetValueRefOrAddDefault(_mail, home, out _) ??= []).Add(message);
+            }
         }
+        foreach (var (home, items) in _mail)
+            foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf)) toNode(home, new RoomMail(0, some));
         _leaving.Clear();
+        _mail.Clear();
         lock (_lock)
         {
             _isQueued = _waiting.Count > 0;
@@ -40,8 +55,6 @@ internal sealed class CallOutbox(Action<IRoomMessage> send) : IThreadPoolWorkIte
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
-    private void SendBundled(List<RoomCall> calls)
-    {
-        foreach (var some in FrameBudget.Split(calls, FrameBudget.SizeOf, RoomCallBundle.CallsMax)) send(new RoomCallBundle(some));
-    }
+    private static List<IRoomMessage> Bundled(List<IRoomMessage> calls) =>
+        [.. FrameBudget.Split<RoomCall>([.. calls.Cast<RoomCall>()], FrameBudget.SizeOf, RoomCallBundle.CallsMax).Select(some => new RoomCallBundle(some))];
 }

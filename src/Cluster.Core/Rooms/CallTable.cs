@@ -17,6 +17,14 @@ internal sealed class CallTable(int perTargetMax, int max)
         get { lock (_lock) return _isClosed; }
     }
 
+    public int Count
+    {
+        get { lock (_lock) return _calls.Count; }
+    }
+
+    /// <summary>How many of them clients wait for.</summary>
+    public int OfClients { get; private set; }
+
     /// <summary>A number that no other call has.</summary>
     public long NextNumber() => Interlocked.Increment(ref _number);
 
@@ -29,6 +37,7 @@ internal sealed class CallTable(int perTargetMax, int max)
             ref var waiting = ref CollectionsMarshal.GetValueRefOrAddDefault(_targets, call.Target, out _);
             if (waiting >= perTargetMax) return false;
             waiting++;
+            if (call.IsOfAClient) OfClients++;
             _calls.Add(call.Number, call);
             return true;
         }
@@ -55,7 +64,7 @@ internal sealed class CallTable(int perTargetMax, int max)
             foreach (var call in _calls.Values)
             {
                 if (call.GiveUpAtMs <= nowMs) over.Add(call);
-                else if (call.AgainAtMs <= nowMs) again.Add(call);
+                else if (!call.IsHeld && (call.AgainAtMs <= nowMs || call.Via is { IsGone: true })) again.Add(call);
             }
             foreach (var call in over) Forget(call.Number);
         }
@@ -84,6 +93,7 @@ internal sealed class CallTable(int perTargetMax, int max)
     private PendingCall? Forget(long number)
     {
         if (!_calls.Remove(number, out var call)) return null;
+        if (call.IsOfAClient) OfClients--;
         ref var waiting = ref CollectionsMarshal.GetValueRefOrNullRef(_targets, call.Target);
         if (--waiting == 0) _targets.Remove(call.Target);
         return call;

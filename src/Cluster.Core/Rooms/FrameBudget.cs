@@ -1,3 +1,5 @@
+using ActorCluster.Persistence;
+
 namespace ActorCluster.Rooms;
 
 /// <summary>Splits lists so that each message fits into a frame of Akka.Remote's default size, 128,000 bytes. A larger one would be dropped.</summary>
@@ -20,8 +22,21 @@ internal static class FrameBudget
     /// <summary>An answer with a room's state, whose size is not known here, travels alone.</summary>
     public static int SizeOf(RoomAnswer answer) => answer.Standing?.State is null ? SizeOf(answer.Failure?.Text.Length ?? 0) : Bytes;
 
+    /// <summary>An item of a <see cref="RoomMail"/>.</summary>
+    public static int SizeOf(IWire item) => item switch
+    {
+        RoomCall call => SizeOf(call),
+        RoomCallBundle bundle => bundle.Calls.Sum(SizeOf),
+        RoomAnswers answers => answers.Items.Sum(SizeOf),
+        RoomNews news => SizeOf(news.Room.Length) + news.Items.Sum(SizeOf),
+        _ => SizeOf(4 * ChatNames.CharactersMax), // The key of a room and a user's name.
+    };
+
     /// <summary>Keeps the order. A list that fits is returned itself.</summary>
-    public static IEnumerable<List<T>> Split<T>(List<T> entries, Func<T, int> sizeOf, int countMax = int.MaxValue)
+    public static IEnumerable<List<T>> Split<T>(List<T> entries, Func<T, int> sizeOf, int countMax = int.MaxValue) =>
+        entries.Count == 1 ? [entries] : SplitSeveral(entries, sizeOf, countMax);
+
+    private static IEnumerable<List<T>> SplitSeveral<T>(List<T> entries, Func<T, int> sizeOf, int countMax)
     {
         var first = 0;
         var bytes = 0;

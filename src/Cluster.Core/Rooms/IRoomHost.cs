@@ -29,11 +29,14 @@ internal interface IRoomHost
     /// <remarks>Takes its place in the room's order when it is called, not when it is awaited.</remarks>
     Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after);
 
+    /// <summary>The same for a client. If <paramref name="inline"/>, the caller only queues the answer, and does so on the thread that brings it.</summary>
+    Task<RoomReply> ExecuteForClientAsync(string room, RoomCommand command, CommandId id, long after, bool inline) => ExecuteAsync(room, command, id, after);
+
     /// <summary>The user's membership and the newest sequence number, including all that was acknowledged before the call.</summary>
     /// <exception cref="HostException">As above; nothing takes effect.</exception>
     Task<RoomStanding> StandingAsync(string room, string user, bool withState = false);
 
-    /// <summary>Asks to be told of what commits from now on. A relay repeats it every 2 s; a room forgets who has not for 15 s.</summary>
+    /// <summary>Asks to be told of what commits from now on. A relay repeats it every 2 s, since a room forgets who is silent.</summary>
     void Follow(string room, IRoomListener listener);
 
     /// <summary>The listener wants to be told no more.</summary>

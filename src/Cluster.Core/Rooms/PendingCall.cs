@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace ActorCluster.Rooms;
 
 /// <summary>A call that waits for its answer.</summary>
@@ -18,19 +20,41 @@ internal abstract class PendingCall(long number, string target, object message)
     public object Message { get; } = message;
 
     /// <summary>When it is sent again: a message may be lost on its way, above all while a room moves.</summary>
-    public long AgainAtMs { get; private set; }
+    public long AgainAtMs { get; private set; } = long.MaxValue;
 
     public required long GiveUpAtMs { get; init; }
 
     /// <summary>What the last try met with.</summary>
     public RoomFailure? Trouble { get; set; }
 
+    /// <summary>A timestamp of <see cref="Stopwatch" />.</summary>
+    public long Began { get; } = Stopwatch.GetTimestamp();
+
+    /// <summary>When it was last sent.</summary>
+    public long SentAtMs { get; private set; }
+
+    /// <summary>The node to which it was last sent by mail.</summary>
+    public MailPeer? Via { get; set; }
+
+    /// <summary>It waits in <see cref="RoomRoutes"/>, and is not repeated meanwhile.</summary>
+    public bool IsHeld { get; set; }
+
+    /// <summary>It counts towards <see cref="LoadLimit"/>.</summary>
+    public bool IsOfAClient { get; init; }
+
+    public abstract bool HasEnded { get; }
+
     /// <summary>Notes that it is sent now.</summary>
-    public void Sent(long nowMs)
+    /// <param name="nowMs">By the clock of the calls.</param>
+    /// <param name="pauseMs">How long answers may take under the present load. An earlier repeat would only add to it.</param>
+    public void Sent(long nowMs, int pauseMs = 0)
     {
-        AgainAtMs = nowMs + _pauseMs;
+        (SentAtMs, AgainAtMs) = (nowMs, nowMs + Math.Max(_pauseMs, pauseMs));
         _pauseMs = Math.Min(_pauseMs * 3 / 2, PauseLastMs);
     }
+
+    /// <summary>It was answered with a failure, so the load is not what it waits for.</summary>
+    public void Rejected() => AgainAtMs = Math.Min(AgainAtMs, SentAtMs + _pauseMs);
 
     public abstract void Answer(object answer);
 
@@ -38,12 +62,14 @@ internal abstract class PendingCall(long number, string target, object message)
 }
 
 /// <summary>One whose answer is of a known type.</summary>
-internal sealed class PendingCall<T>(long number, string target, object message) : PendingCall(number, target, message)
+internal sealed class PendingCall<T>(long number, string target, object message, bool continuesInline = false) : PendingCall(number, target, message)
 {
-    // Whoever awaits it must not run on the actor that answers.
-    private readonly TaskCompletionSource<T> _source = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    // An application's code must not run on the actor that answers.
+    private readonly TaskCompletionSource<T> _source = new(continuesInline ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
 
     public Task<T> Task => _source.Task;
+
+    public override bool HasEnded => Task.IsCompleted;
 
     public override void Answer(object answer) => _source.TrySetResult((T)answer);
 

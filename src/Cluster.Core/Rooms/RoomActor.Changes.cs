@@ -12,20 +12,20 @@ internal abstract partial class RoomActor
     private bool _isFinding;
     private long _changedAt;
 
-    private void Enqueue(RoomCall change)
+    private void Enqueue(RoomCall change, IActorRef asker)
     {
         if (_changes.Count >= ChangesMax)
         {
-            Answer(Sender, new RoomAnswer(change.Number, null, null, new RoomFailure(HostFailure.Busy, $"{_called} has {ChangesMax} changes of messages to make. Repeat it later.")));
+            Answer(asker, new RoomAnswer(change.Number, null, null, new RoomFailure(HostFailure.Busy, $"{Called} has {ChangesMax} changes of messages to make. Repeat it later.")));
             return;
         }
-        _changes.Enqueue((change, Sender));
+        _changes.Enqueue((change, asker));
         FindNext();
     }
 
     private void FindNext()
     {
-        if (_isFinding || LastSequenceNr < _changedAt || !_changes.TryPeek(out var next)) return;
+        if (_isFinding || _committed < _changedAt || !_changes.TryPeek(out var next)) return;
         _isFinding = true;
         if (next.Call.Command is SayCommand say) _journal.Files.WaitingAsync(_room, say.User, say.Files).PipeTo(Self, Self, files => new Found(null, null) { Files = files }, cause => new Found(null, cause));
         else _journal.FindAsync(_room, ((ChangeCommand)next.Call.Command).Of).PipeTo(Self, Self, row => new Found(row, null), cause => new Found(null, cause));

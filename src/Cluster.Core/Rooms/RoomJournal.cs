@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Globalization;
 using ActorCluster.ChatRooms;
@@ -13,7 +12,7 @@ internal sealed class RoomJournal : IDisposable
     /// <summary>Begins the ids of the rooms in which nodes check themselves. No user can name one.</summary>
     public const string ProbePrefix = "room/\u0001";
 
-    private const int RetiredMax = 2 * RoomActor.SnapshotEvery; // More than comes until the next snapshot.
+    private const int RetiredMax = 2 * SnapshotRule.TailMax; // More than comes until the room looks again.
 
     private readonly StoreReader _reader;
     private readonly string _read;
@@ -31,6 +30,7 @@ internal sealed class RoomJournal : IDisposable
         Health = store.Health;
         Snapshots = new SnapshotRows(store);
         _reader = new StoreReader(store);
+        Loader = new RoomLoader(store);
         Rows = new RoomRows(store);
         Lists = new OwnRooms(store, _reader, OldestTicks);
         Files = new FileStore(store, OldestTicks);
@@ -59,8 +59,7 @@ internal sealed class RoomJournal : IDisposable
 
     public SnapshotRows Snapshots { get; }
 
-    /// <summary>Rooms that could not be read for a reason that stays, with that reason. Their next actor reports it.</summary>
-    public ConcurrentDictionary<string, string> Unreadable { get; } = new(StringComparer.Ordinal);
+    public RoomLoader Loader { get; }
 
     /// <summary>What else is written with events.</summary>
     public RoomRows Rows { get; }

@@ -29,6 +29,9 @@ internal sealed class RoomMemory(IRoomRules rules)
     /// <summary>How many members there are.</summary>
     public int Members => _room.Members;
 
+    /// <summary>As <see cref="SnapshotRule"/> counts it.</summary>
+    public int Size => Members + _window.Count;
+
     /// <summary>Decides on a call and takes its effect in.</summary>
     public RoomTurn Take(RoomCommand command, CommandId id, long after, long nowUnixMs)
     {

@@ -62,7 +62,11 @@ internal readonly record struct RoomAnswer(long Number, RoomReply? Reply, RoomSt
 internal sealed record RoomFailure(HostFailure Kind, string Text);
 
 /// <summary>Committed events of a room without a gap, at least one.</summary>
-internal sealed record RoomNews(string Room, IReadOnlyList<RoomItem> Items) : IWire, IDeadLetterSuppression;
+internal sealed record RoomNews(string Room, IReadOnlyList<RoomItem> Items) : IWire, IDeadLetterSuppression
+{
+    /// <summary>Kept from the mail to the first node, for the others.</summary>
+    public Wire.RoomNews? Encoded { get; set; }
+}
 
 /// <summary>A row of a room's journal; its place there is its sequence.</summary>
 /// <param name="Event">What happened.</param>

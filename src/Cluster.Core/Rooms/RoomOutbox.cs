@@ -1,70 +1,92 @@
+using ActorCluster.Persistence;
 using Akka.Actor;
-using Akka.Event;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Gathers a room's answers and notifications, so that those of one commit go to each node as one message.</summary>
+/// <summary>A room's subscribers, and its answers and notifications until the end of a turn.</summary>
 /// <remarks>Belongs to the room's actor, and is used on its turn only.</remarks>
-internal sealed class RoomOutbox(string room, IActorContext context, TimeProvider time)
+internal sealed class RoomOutbox(string room, IActorContext context, RoomPost post, TimeProvider time)
 {
-    /// <summary>A subscriber renews its subscription every 2 s.</summary>
+    /// <summary>A node of an older release renews its subscription every 2 s.</summary>
     private static readonly TimeSpan SubscriptionLasts = TimeSpan.FromSeconds(15);
 
-    private readonly Dictionary<IActorRef, List<RoomAnswer>> _answers = [];
-    private readonly Dictionary<IActorRef, long> _subscribers = [];
-    private List<RoomItem> _items = [];
-    private bool _isFlushDue;
+    private static readonly TimeSpan MailSubscriptionLasts = 4 * RoomSubscriptions.RenewAfterMax;
 
-    public void Subscribe(IActorRef subscriber) => _subscribers[context.Watch(subscriber)] = time.GetTimestamp();
+    // Lists, because there is one entry for each node at most.
+    private readonly List<(IActorRef Asker, List<RoomAnswer> Answers)> _answers = [];
+    private readonly List<Subscriber> _subscribers = [];
+    private List<RoomItem>? _items;
 
-    public void Unsubscribe(IActorRef subscriber) => _subscribers.Remove(context.Unwatch(subscriber));
+    public void Subscribe(IActorRef node, RoomListening answer)
+    {
+        Flush(); // The answer counts the events that wait here.
+        _subscribers.RemoveAll(known => known.Node.Equals(node));
+        var subscriber = new Subscriber(node, post.Find(node), time.GetTimestamp());
+        if (subscriber.Peer is null) context.Watch(node);
+        _subscribers.Add(subscriber);
+        Send(node, subscriber.Peer, answer);
+    }
+
+    public void Unsubscribe(IActorRef node)
+    {
+        _subscribers.RemoveAll(known => known.Node.Equals(node));
+        context.Unwatch(node);
+        // Its request may have overtaken a newer subscription.
+        if (post.Find(node) is { } peer) post.Send(peer, new RoomGone(room));
+    }
 
     /// <summary>Sends something to all subscribers at once.</summary>
-    public void Broadcast(object message)
+    public void Broadcast(IWire message)
     {
-        foreach (var subscriber in _subscribers.Keys) subscriber.Tell(message, context.Self);
+        foreach (var subscriber in _subscribers) Send(subscriber.Node, subscriber.Peer, message);
     }
 
     public void Answer(IActorRef asker, RoomAnswer answer)
     {
-        if (!_answers.TryGetValue(asker, out var answers)) _answers[asker] = answers = [];
-        answers.Add(answer);
-        FlushSoon();
+        foreach (var (known, answers) in _answers)
+        {
+            if (!known.Equals(asker)) continue;
+            answers.Add(answer);
+            return;
+        }
+        _answers.Add((asker, [answer]));
     }
 
     public void Publish(StoredEvent stored, long seq)
     {
-        // A notification has no gap, even if the last subscriber leaves and another one comes meanwhile.
-        if (_subscribers.Count == 0 && _items.Count == 0) return;
-        _items.Add(stored.ToItem(seq));
-        FlushSoon();
+        if (_subscribers.Count > 0) (_items ??= []).Add(stored.ToItem(seq));
     }
 
     public void Flush()
     {
-        _isFlushDue = false;
         foreach (var (asker, answers) in _answers)
         {
-            foreach (var some in FrameBudget.Split(answers, FrameBudget.SizeOf)) asker.Tell(new RoomAnswers(some), context.Self);
+            var peer = post.Find(asker);
+            foreach (var some in FrameBudget.Split(answers, FrameBudget.SizeOf)) Send(asker, peer, new RoomAnswers(some));
         }
         _answers.Clear();
-        if (_items.Count == 0) return;
-        foreach (var (silent, _) in _subscribers.Where(s => time.GetElapsedTime(s.Value) > SubscriptionLasts).ToList()) Unsubscribe(silent);
-        foreach (var some in FrameBudget.Split(_items, FrameBudget.SizeOf)) Broadcast(new RoomNews(room, some));
-        _items = [];
+        if (_items is not { } items) return;
+        _items = null;
+        for (var i = _subscribers.Count - 1; i >= 0; i--)
+            if (HasLapsed(_subscribers[i])) Unsubscribe(_subscribers[i].Node);
+        foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf)) Broadcast(new RoomNews(room, some));
     }
 
-    /// <summary>After what is in the mailbox already, which includes the other events of the same commit.</summary>
-    private void FlushSoon()
+    /// <summary>The room has stopped. Subscribers that get no mail watch its actor.</summary>
+    public void Close()
     {
-        if (_isFlushDue) return;
-        _isFlushDue = true;
-        context.Self.Tell(FlushDue.Instance, context.Self);
+        foreach (var subscriber in _subscribers)
+            if (subscriber.Peer is { } peer) post.Send(peer, new RoomGone(room));
     }
 
-    /// <summary>The actor calls <see cref="Flush"/> when it receives this.</summary>
-    internal sealed class FlushDue : INoSerializationVerificationNeeded, IDeadLetterSuppression
+    private bool HasLapsed(Subscriber subscriber) =>
+        subscriber.Peer is { IsGone: true } || time.GetElapsedTime(subscriber.Since) > (subscriber.Peer is null ? SubscriptionLasts : MailSubscriptionLasts);
+
+    private void Send(IActorRef node, MailPeer? peer, IWire message)
     {
-        public static readonly FlushDue Instance = new();
+        if (peer is null) node.Tell(message, context.Self);
+        else post.Send(peer, message);
     }
+
+    private readonly record struct Subscriber(IActorRef Node, MailPeer? Peer, long Since);
 }

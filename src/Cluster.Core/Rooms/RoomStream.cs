@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace ActorCluster.Rooms;
 
 /// <summary>A room's committed items as one node has them: a window of the newest, gapless, that sessions read by their own cursors.</summary>
@@ -48,7 +50,8 @@ internal sealed class RoomStream
     {
         if (!IsLive || after < Before) return false;
         if (after >= Last) return true; // Whatever a client claims to have seen, there is nothing behind it.
-        for (var i = (int)(after - Before); i < _window.Count && max-- > 0; i++) into.Add(_window[i]);
+        var first = (int)(after - Before);
+        into.AddRange(CollectionsMarshal.AsSpan(_window).Slice(first, Math.Clamp(max, 0, _window.Count - first)));
         return true;
     }
 

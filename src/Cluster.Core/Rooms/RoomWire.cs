@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
 using Google.Protobuf;
@@ -5,7 +6,7 @@ using Google.Protobuf;
 namespace ActorCluster.Rooms;
 
 /// <summary>Bytes of all that rooms say and keep, by <c>rooms.proto</c>.</summary>
-internal static class RoomWire
+internal static partial class RoomWire
 {
     public const string Message = "room.message.v1";
     public const string Edited = "room.edited.v1";
@@ -23,32 +24,19 @@ internal static class RoomWire
             stored => ManifestOf(((StoredEvent)stored).Event), stored => ToWire((StoredEvent)stored).ToByteArray(), ReadEvent),
         WireType.Of<RoomSnapshot, Wire.RoomSnapshot>(Snapshot, Wire.RoomSnapshot.Parser, ToWire, From),
         WireType.Of<RoomCall, Wire.RoomCall>("room.call.v1", Wire.RoomCall.Parser, ToWire, From),
-        WireType.Of<RoomCallBundle, Wire.RoomCallBundle>(
-            "room.calls.v1", Wire.RoomCallBundle.Parser,
-            bundle => new() { Calls = { bundle.Calls.Select(ToWire) } },
-            wire => new([.. wire.Calls.Select(From)])),
-        WireType.Of<RoomQuestion, Wire.RoomQuestion>(
-            "room.question.v1", Wire.RoomQuestion.Parser,
-            question => new() { Room = question.Room, Number = question.Number, User = question.User, WithState = question.WithState },
-            wire => new(wire.Room, wire.Number, wire.User, wire.WithState)),
-        WireType.Of<RoomListen, Wire.RoomListen>(
-            "room.listen.v1", Wire.RoomListen.Parser,
-            listen => new() { Room = listen.Room, Stop = listen.Stop, Attending = { listen.Attending } },
-            wire => new(wire.Room, wire.Stop) { Attending = wire.Attending }),
-        WireType.Of<RoomTyping, Wire.RoomTyping>(
-            "room.typing.v1", Wire.RoomTyping.Parser,
-            typing => new() { Room = typing.Room, User = typing.User },
-            wire => new(wire.Room, wire.User)),
-        WireType.Of<RoomListening, Wire.RoomListening>(
-            "room.listening.v1", Wire.RoomListening.Parser,
-            listening => new() { Room = listening.Room, Head = listening.Head, Members = listening.Members },
-            wire => new(wire.Room, wire.Head, wire.Members)),
-        WireType.Of<RoomAnswers, Wire.RoomAnswers>(
-            "room.answers.v1", Wire.RoomAnswers.Parser,
-            answers => new() { Items = { answers.Items.Select(ToWire) } },
-            wire => new([.. wire.Items.Select(From)])),
+        WireType.Of<RoomCallBundle, Wire.RoomCallBundle>("room.calls.v1", Wire.RoomCallBundle.Parser, ToWire, From),
+        WireType.Of<RoomQuestion, Wire.RoomQuestion>("room.question.v1", Wire.RoomQuestion.Parser, ToWire, From),
+        WireType.Of<RoomListen, Wire.RoomListen>("room.listen.v1", Wire.RoomListen.Parser, ToWire, From),
+        WireType.Of<RoomTyping, Wire.RoomTyping>("room.typing.v1", Wire.RoomTyping.Parser, ToWire, From),
+        WireType.Of<RoomListening, Wire.RoomListening>("room.listening.v1", Wire.RoomListening.Parser, ToWire, From),
+        WireType.Of<RoomAnswers, Wire.RoomAnswers>("room.answers.v1", Wire.RoomAnswers.Parser, ToWire, From),
         WireType.Of<RoomNews, Wire.RoomNews>("room.news.v1", Wire.RoomNews.Parser, ToWire, From),
+        WireType.Of<RoomMail, Wire.RoomMail>("room.mail.v1", Wire.RoomMail.Parser, ToWire, From),
+        WireType.Of<RoomLocate, Wire.RoomNamed>("room.locate.v1", Wire.RoomNamed.Parser, locate => new() { Room = locate.Room }, wire => new(wire.Room)),
+        WireType.Of<RoomHere, Wire.RoomNamed>("room.here.v1", Wire.RoomNamed.Parser, here => new() { Room = here.Room }, wire => new(wire.Room)),
     ];
+
+    private static readonly FrozenDictionary<Type, WireType> s_byType = Types.ToFrozenDictionary(type => type.Type);
 
     /// <summary>Reads a row of the journal.</summary>
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
@@ -62,7 +50,7 @@ internal static class RoomWire
     /// <summary>An event or a snapshot as its row keeps it.</summary>
     public static (int Serializer, string Manifest, byte[] Bytes) Stored(IWire value)
     {
-        var type = Types.Single(known => known.Type == value.GetType());
+        var type = s_byType[value.GetType()];
         return (WireSerializer.Number, type.ManifestOf(value), type.Write(value));
     }
 
@@ -177,102 +165,6 @@ internal static class RoomWire
     private static ClientCommands From(Wire.RoomSnapshot.Types.Client wire) => new(
         Client(wire.High, wire.Low), wire.LowWater, wire.LastUnixMs,
         [.. wire.Commands.Select((number, i) => new ExecutedCommand(number, wire.Seqs[i], wire.Members[i], wire.Marks.Count > i ? wire.Marks[i] : 0))]);
-
-    private static Wire.RoomCall ToWire(RoomCall call)
-    {
-        var codec = RoomCodecs.All.Of(call.Command);
-        var wire = codec.Write(call.Command);
-        wire.Kind = codec.Kind;
-        wire.Room = call.Room;
-        wire.Number = call.Number;
-        wire.User = call.Command.User;
-        wire.Admin = call.Command.IsAdmin;
-        wire.ClientHigh = High(call.Id.Client);
-        wire.ClientLow = Low(call.Id.Client);
-        wire.ClientSeq = call.Id.Sequence;
-        wire.After = call.After;
-        wire.Trace = call.Trace;
-        wire.Fingerprint = call.Command.MarkAsSent;
-        return wire;
-    }
-
-    private static RoomCall From(Wire.RoomCall wire)
-    {
-        var command = RoomCodecs.All.OfCommand(wire.Kind).Read(wire);
-        var id = new CommandId(Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
-        if (wire.Admin || wire.Fingerprint != 0) command = command with { IsAdmin = wire.Admin, MarkAsSent = wire.Fingerprint };
-        return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
-    }
-
-    private static Wire.RoomAnswers.Types.Item ToWire(RoomAnswer answer) => answer switch
-    {
-        { Reply: { } reply } => ToWire(answer.Number, reply),
-        { Standing: { } standing } => ToWire(answer.Number, standing),
-        _ => new() { Number = answer.Number, Failure = (int)answer.Failure!.Kind + 1, Text = answer.Failure.Text },
-    };
-
-    private static Wire.RoomAnswers.Types.Item ToWire(long number, RoomStanding standing)
-    {
-        var wire = new Wire.RoomAnswers.Types.Item
-        {
-            Number = number,
-            IsStanding = true,
-            Seq = standing.JoinedSeq,
-            Head = standing.Head,
-            Members = standing.Members,
-            ReadsFrom = standing.ReadsFrom == 1 ? 0 : standing.ReadsFrom,
-            Closed = standing.IsClosed,
-            HeadAt = standing.HeadAt,
-            ReadsAfterEnd = standing.ReadsAfterEnd,
-        };
-        var state = ToWire(standing.State);
-        if (state is { Manifest: UnnamedState }) wire.Conference = state.Content;
-        else wire.State = state;
-        return wire;
-    }
-
-    private static Wire.RoomAnswers.Types.Item ToWire(long number, RoomReply reply)
-    {
-        var wire = new Wire.RoomAnswers.Types.Item { Number = number, Refusal = (int)reply.Refusal, Seq = reply.Seq, Members = reply.Members };
-        wire.Head = reply.Head == reply.Seq ? 0 : reply.Head;
-        wire.ReadsFrom = reply.ReadsFrom;
-        wire.Remark = (int)reply.Remark;
-        if (reply.Since != reply.Seq) wire.Since = reply.Since;
-        return wire;
-    }
-
-    private static RoomAnswer From(Wire.RoomAnswers.Types.Item wire) =>
-        wire.Failure > 0 ? new RoomAnswer(wire.Number, null, null, new RoomFailure((HostFailure)(wire.Failure - 1), wire.Text))
-        : wire.IsStanding ? new RoomAnswer(wire.Number, null, StandingFrom(wire))
-        : new RoomAnswer(wire.Number, ReplyFrom(wire));
-
-    private static RoomStanding StandingFrom(Wire.RoomAnswers.Types.Item wire) =>
-        new(wire.Seq, wire.Head, wire.Members, StateFrom(wire.State, wire.HasConference ? wire.Conference : null))
-        {
-            ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom,
-            IsClosed = wire.Closed,
-            HeadAt = wire.HeadAt,
-            ReadsAfterEnd = wire.ReadsAfterEnd,
-        };
-
-    private static RoomReply ReplyFrom(Wire.RoomAnswers.Types.Item wire) => new((RoomRefusal)wire.Refusal, wire.Seq, wire.Members)
-    {
-        Head = wire.Head == 0 ? wire.Seq : wire.Head,
-        Since = wire.HasSince ? wire.Since : wire.Seq,
-        ReadsFrom = wire.ReadsFrom,
-        Remark = (ReplyRemark)wire.Remark,
-    };
-
-    private static Wire.RoomNews ToWire(RoomNews news)
-    {
-        var wire = new Wire.RoomNews { Room = news.Room, First = news.Items[0].Seq };
-        foreach (var item in news.Items)
-            wire.Items.Add(new Wire.RoomNews.Types.Item { Manifest = ManifestOf(item.Event), Event = ToWire(item.Event, item.AtUnixMs, item.MembersAfter) });
-        return wire;
-    }
-
-    private static RoomNews From(Wire.RoomNews wire) =>
-        new(wire.Room, [.. wire.Items.Select((item, i) => From(item.Manifest, item.Event).ToItem(wire.First + i))]);
 
     private static ClientId Client(ulong high, ulong low) => new(new UInt128(high, low));
 

@@ -48,7 +48,7 @@ internal static class CoreFeatures
         var roomJournal = new RoomJournal(state.Store, options.Retention.JournalAge);
         var limits = RoomSettingsOf(options);
         var host = new ChatHost(state, limits, roomJournal) { Meters = state.Meters };
-        var rooms = new RoomServices(limits, roomJournal, host, host.Notice);
+        var rooms = new RoomServices(limits, host, host.Owners);
         var chat = new ChatFeature(state, rooms);
         var presence = new PresenceFeature(state, host);
         var conferences = new ConferencesFeature(state, rooms, host.Tell);
@@ -65,11 +65,12 @@ internal static class CoreFeatures
         node.Add(new LegacyFeature(state, host));
         node.Add(new UserDataFeature(state, host, roomJournal, journal.Store, [chat, conferences]));
         var diagnostics = node.Add(new DiagnosticsFeature(state, regions));
+        node.Add(new UsageFeature(state, options.Data));
         node.Add(new AdminFeature(state, options.Secrets));
 
         roomJournal.IsAway = () => state.Life?.StoreFault is not null || diagnostics.IsUnfenced;
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
-        state.Capabilities.Add(ConferenceWire.Guests);
+        state.Capabilities.UnionWith([ConferenceWire.Guests, RoomMail.Capability]);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
             .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(system, regions.SelectMany(region => region.WireTypes)));
     }

@@ -7,7 +7,8 @@ internal static class CentreFiles
 {
     public static readonly string[] Parts =
     [
-        "centre.css", "centre.js", "centre-table.js", "centre-actions.js", "look.css", "language.js", "centre-de.json", "centre-fr.json", "centre-ja.json",
+        "centre.css", "centre.js", "centre-table.js", "centre-actions.js", "centre-usage.js", "look.css", "language.js",
+        "centre-de.json", "centre-fr.json", "centre-ja.json",
     ];
 
     public static Task SendPageAsync(HttpContext context)

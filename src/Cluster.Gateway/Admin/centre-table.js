@@ -1,5 +1,6 @@
 // Rows of the server as a table. Only cells that change are touched, so focus and selection stay. Every value is text.
 
+import { FIGURES } from './centre-usage.js';
 import { locale, t } from './language.js';
 
 const MARKS = { up: '✓', Done: '✓', warning: '!', fault: '✗', out: '✗', 'not heard': '✗', Failed: '✗' };
@@ -44,6 +45,7 @@ function fillCell(cell, column, value) {
   const text = mark ? `${mark} ${value}`
     : TIMES.includes(column) && /^\d{4}-/.test(value) ? clock.format(new Date(value))
     : SHARES.includes(column) && value !== '' ? `${Math.round(value * 100)} %`
+    : FIGURES[column] && value !== '' ? FIGURES[column].format(value)
     : String(value);
   write(cell, text);
   cell.className = mark ? (mark === '✓' ? 'good' : 'bad') : text.length >= LONG_FROM ? 'long' : '';
@@ -59,4 +61,4 @@ function fillDeeds(cell, deeds, begin) {
   });
 }
 
-const labelOf = column => t(column[0].toUpperCase() + column.slice(1).replace(/[A-Z]/g, capital => ` ${capital.toLowerCase()}`));
+const labelOf = column => FIGURES[column]?.label() ?? t(column[0].toUpperCase() + column.slice(1).replace(/[A-Z]/g, capital => ` ${capital.toLowerCase()}`));

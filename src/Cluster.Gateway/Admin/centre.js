@@ -2,11 +2,13 @@
 
 import { DEEDS, erasureOf, isMember } from './centre-actions.js';
 import { element, fill, write } from './centre-table.js';
+import { drawCharts } from './centre-usage.js';
 import { t, translatePage } from './language.js';
 
 const PAGED = ['rooms', 'conferences', 'erasures'];
 const SILENT_AFTER_MS = 6000;
 const PAGE_AGAIN_MS = 3000;
+const CHARTS_AGAIN_MS = 10000;
 const ANSWER_WITHIN_MS = 30000;
 
 const $ = id => document.getElementById(id);
@@ -66,6 +68,12 @@ async function loadPage() {
   pageTimer = setTimeout(loadPage, PAGE_AGAIN_MS);
 }
 
+async function loadCharts() {
+  if (part !== 'nodes' || document.hidden) return;
+  const answer = await call(urlOf('history'));
+  if (answer.history) drawCharts($('charts'), answer);
+}
+
 function draw() {
   const members = overview.nodes.filter(isMember).map(node => node.name);
   const unwell = overview.nodes.filter(node => node.health !== 'up').length;
@@ -117,6 +125,7 @@ function show() {
   for (const section of all('[data-part]')) section.hidden = !section.dataset.part.includes(part);
   write($('outcome'), '');
   turnTo(['']);
+  loadCharts();
 }
 
 $('no').onclick = () => dialog.close();
@@ -131,6 +140,7 @@ $('user-data').onsubmit = event => {
 $('back').onclick = () => turnTo(trail.slice(0, -1));
 $('further').onclick = () => turnTo([...trail, page.next]);
 addEventListener('hashchange', show);
+setInterval(loadCharts, CHARTS_AGAIN_MS);
 await translatePage(language => `cluster/centre-${language}.json`);
 show();
 listen();

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
@@ -127,6 +128,7 @@ internal abstract record ClientFrame
     private static ClientFrame ParseFields(JsonElement root, long id, string name, string? address)
     {
         if (NumberOf(root, "prev", 0) is not (>= 0 and var prev) || prev >= id) return new BadCommand(id, "prev is no whole number from 0 to below id.");
+        if (name == "say" && IsPlain(root)) return new Command(id, name, address, TextOf(root, "text"), prev, -1, -1, []);
         if (NumberOf(root, "after", -1) is not (>= -1 and var after)) return new BadCommand(id, "after is no whole number of 0 or more.");
         if (NumberOf(root, "limit", -1) is not { } limit) return new BadCommand(id, "limit is no whole number.");
         var users = ImmutableArray.CreateBuilder<string>();
@@ -145,6 +147,19 @@ internal abstract record ClientFrame
         MediaRequest? media = null;
         if (name is "publish" or "subscribe" or "answer" or "candidates" or "stop" && (media = MediaFields.Parse(root, name, out why)) is null) return new BadCommand(id, $"{name}: {why}");
         return new Command(id, name, address, TextOf(root, "text"), prev, after, limit, users.ToImmutable()) { Fields = fields, Conference = conference, Media = media };
+    }
+
+    /// <summary>Most frames are a text for a room and nothing else, and two dozen other fields need not be looked for.</summary>
+    private static bool IsPlain(JsonElement root)
+    {
+        foreach (var field in root.EnumerateObject())
+        {
+            var name = JsonMarshal.GetRawUtf8PropertyName(field);
+            var isKnown = name.SequenceEqual("op"u8) || name.SequenceEqual("id"u8) || name.SequenceEqual("cmd"u8) || name.SequenceEqual("prev"u8)
+                || name.SequenceEqual("text"u8) || name.SequenceEqual("room"u8) || name.SequenceEqual("direct"u8) || name.SequenceEqual("private"u8);
+            if (!isKnown) return false;
+        }
+        return true;
     }
 
     /// <summary>What the client calls a room, behind the mark of its kind. A public room that is named like one of the others has no legal name, and is refused as such.</summary>

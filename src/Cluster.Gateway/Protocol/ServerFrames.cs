@@ -13,6 +13,11 @@ namespace ActorCluster.Gateway;
 /// <summary>Writes the server's frames (docs/client-protocol.md).</summary>
 internal static class ServerFrames
 {
+    private const int SpareBytesMax = 32 * 1024;
+
+    [ThreadStatic]
+    private static (ArrayBufferWriter<byte> Buffer, Utf8JsonWriter Writer)? t_spare;
+
     private static readonly JsonWriterOptions Json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, SkipValidation = true };
 
     /// <summary>The field that says where something happens, as the client calls it.</summary>
@@ -191,12 +196,23 @@ internal static class ServerFrames
 
     public static byte[] Write(Action<Utf8JsonWriter> fields)
     {
-        var buffer = new ArrayBufferWriter<byte>(256);
-        using var writer = new Utf8JsonWriter(buffer, Json);
+        // Taken away while it is used, since fields may write another frame. A new writer would allocate 4 KB for a message of one line.
+        var (buffer, writer) = t_spare ?? NewWriter();
+        t_spare = null;
         writer.WriteStartObject();
         fields(writer);
         writer.WriteEndObject();
         writer.Flush();
-        return buffer.WrittenSpan.ToArray();
+        var frame = buffer.WrittenSpan.ToArray();
+        writer.Reset();
+        buffer.ResetWrittenCount();
+        if (buffer.Capacity <= SpareBytesMax) t_spare = (buffer, writer);
+        return frame;
+    }
+
+    private static (ArrayBufferWriter<byte>, Utf8JsonWriter) NewWriter()
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        return (buffer, new Utf8JsonWriter(buffer, Json));
     }
 }

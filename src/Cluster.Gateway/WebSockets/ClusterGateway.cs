@@ -39,6 +39,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         TimeProvider? time = null, IMediaCalls? media = null, IRoomPolicy? policy = null, IRoomFiles? files = null, Meters? meters = null)
     {
         meters?.Show("client.connections", "connection", "Clients of this node.", () => _connections);
+        meters?.Show("client.limit", "connection", "How many clients this node takes.", () => node.ConnectionsMax);
+        meters?.Connections = () => _connections;
         host.RoomsChanged += TellOfRooms;
         (_host, _node, _log, _time) = (host, node, log, time ?? TimeProvider.System);
         if (files is not null) Files = new FileDesk(host, files, () => node.Secrets, _time);

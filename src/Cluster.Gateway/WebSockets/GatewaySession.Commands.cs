@@ -110,6 +110,9 @@ internal sealed partial class GatewaySession
             {
                 // A connection that follows a conference is in the call already, and must not take it over from itself.
                 Device = stay is { IsLeave: false } && !Streams(command.Room!) ? (ulong)_client.Value : 0,
+
+                // The ok then waits in the queue when the sender's own item comes, and both leave in one write to the socket.
+                ContinuesInline = what is SayCommand && _gateway.Dispatcher.Filters is null,
             };
             var result = await _gateway.Dispatcher.DispatchAsync(_caller, request).ConfigureAwait(false);
             if (result.Rejection is { } rejection)
@@ -206,7 +209,9 @@ internal sealed partial class GatewaySession
         if (failure.Kind is HostFailure.NotHosted)
             return ServerFrames.Error(command.Id, "BadCommand", command.Room is null ? "This server hosts no presence." : NotHosted(command.Room), retry: false);
         // While the store is away clients come back within a second of its return, not all at the same moment.
-        int? after = failure.IsRetryable && _host.State is HostState.StoreAway ? Random.Shared.Next(500, 1_000) : null;
+        int? after = failure.IsRetryable && _host.State is HostState.StoreAway ? Random.Shared.Next(500, 1_000)
+            : failure.Kind is HostFailure.Busy ? Rejections.BusyForMs
+            : null;
         return ServerFrames.Error(command.Id, CodeOf(failure.Kind), failure.Message, failure.IsRetryable, after);
     }
 

@@ -6,6 +6,7 @@ namespace ActorCluster.Gateway;
 internal sealed partial class GatewaySession
 {
     private const int ItemsPerFrame = 256;
+    private const int ItemsKept = 4;
     private const int SharedFrameBytes = 16 * 1024; // A room keeps its last one.
     private static readonly TimeSpan ReadAgainAfter = TimeSpan.FromMilliseconds(200);
 
@@ -36,12 +37,13 @@ internal sealed partial class GatewaySession
         long end;
         lock (_lock) end = cursor.Turns.TryPeek(out var turn) ? turn.Seq : long.MaxValue;
         var after = cursor.After;
-        if (!Write(cursor, end)) return false;
+        var hasFrame = Write(cursor, end);
         // Messages read the same for all; of joins and leaves some sessions make a digest, and for one of them a leave is the end.
-        if (_frame.Length <= SharedFrameBytes && relay.HasSeveral && cursor.After == _items[^1].Seq && _items.TrueForAll(i => i.Event is SaidEvent))
+        if (hasFrame && _frame.Length <= SharedFrameBytes && relay.HasSeveral && cursor.After == _items[^1].Seq && _items.TrueForAll(i => i.Event is SaidEvent))
             relay.Frame = new RoomFrame(cursor.Room, after, cursor.After, _frame.Bytes.ToArray());
-        _items.Clear(); // A session that falls silent keeps none of them.
-        return true;
+        _items.Clear(); // A session that falls silent keeps none of them, and no room for many.
+        if (_items.Capacity > ItemsKept) _items.Capacity = 0;
+        return hasFrame;
     }
 
     private bool Write(RoomCursor cursor, long end)

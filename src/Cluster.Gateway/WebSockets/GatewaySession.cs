@@ -141,7 +141,7 @@ internal sealed partial class GatewaySession : IRoomSubscriber
         using (var limit = CancellationTokenSource.CreateLinkedTokenSource(_closed.Token))
         {
             limit.CancelAfter(GatewayLimits.HelloWithin);
-            frame = await NextAsync(GatewayLimits.HelloBytes, limit.Token).ConfigureAwait(false);
+            frame = Parse(await FrameReader.ReadAsync(_socket, GatewayLimits.HelloBytes, limit.Token).ConfigureAwait(false), GatewayLimits.HelloBytes);
             if (frame is null) return false;
         }
         if (frame is not ClientFrame.Hello hello)
@@ -182,7 +182,8 @@ internal sealed partial class GatewaySession : IRoomSubscriber
         while (!_isClosing)
         {
             await UntilRoomyAsync().ConfigureAwait(false);
-            switch (await NextAsync(GatewayLimits.FrameBytes, _closed.Token).ConfigureAwait(false))
+            var received = await FrameReader.ReadAsync(_socket, GatewayLimits.FrameBytes, _closed.Token).ConfigureAwait(false);
+            switch (Parse(received, GatewayLimits.FrameBytes))
             {
                 case null:
                 case not null when _isClosing:
@@ -213,10 +214,10 @@ internal sealed partial class GatewaySession : IRoomSubscriber
         }
     }
 
-    /// <summary>The client's next frame; null when it closes or has sent too much.</summary>
-    private async ValueTask<ClientFrame?> NextAsync(int max, CancellationToken cancel)
+    /// <summary>Null when the client closes or has sent too much.</summary>
+    private ClientFrame? Parse(ReceivedFrame? received, int max)
     {
-        using var frame = await FrameReader.ReadAsync(_socket, max, cancel).ConfigureAwait(false);
+        using var frame = received;
         if (frame is null) return null;
         if (frame != ReceivedFrame.TooLong) return ClientFrame.Parse(frame.Memory);
         Refuse("FrameTooLong", $"A frame may have {max} bytes; this one is longer. Split the work into smaller commands.");

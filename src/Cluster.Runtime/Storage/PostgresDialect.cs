@@ -44,5 +44,8 @@ internal sealed class PostgresDialect : SqlDialect
 
     public override string Rows(string parameter, string column) => $"(SELECT unnest(@{parameter}) AS {column})";
 
+    public override string LookUp(string table, string alias, string condition) =>
+        $"CROSS JOIN LATERAL (SELECT * FROM {table} {alias} WHERE {condition} OFFSET 0) {alias}";
+
     public override string JsonElements(string parameter) => $"json_array_elements(CAST(@{parameter} AS json))";
 }

@@ -58,6 +58,9 @@ internal abstract class SqlDialect
     /// <summary>A subquery with a row for each text of a <see cref="List"/>.</summary>
     public abstract string Rows(string parameter, string column);
 
+    /// <summary>Joins a table by looking up each row that stands before it, whatever the planner estimates.</summary>
+    public abstract string LookUp(string table, string alias, string condition);
+
     /// <summary>A table with a row for each element of a JSON array, in the column <c>value</c>.</summary>
     public abstract string JsonElements(string parameter);
 }

@@ -46,5 +46,7 @@ internal sealed class SqliteDialect : SqlDialect
 
     public override string Rows(string parameter, string column) => $"(SELECT value AS {column} FROM json_each(@{parameter}))";
 
+    public override string LookUp(string table, string alias, string condition) => $"CROSS JOIN {table} {alias} ON {condition}";
+
     public override string JsonElements(string parameter) => $"json_each(@{parameter})";
 }

@@ -146,12 +146,13 @@ public sealed class ChatHostTests : TestKit
 
     private IActorRef Region() => Sys.ActorOf(Props.Create<OneByOne>(TestActor));
 
-    /// <summary>Whether calls come in a bundle is chance.</summary>
+    /// <summary>Has all rooms on this node. Whether calls come in a bundle is chance.</summary>
     private sealed class OneByOne(IActorRef rooms) : UntypedActor
     {
         protected override void OnReceive(object message)
         {
-            foreach (var one in message is RoomCallBundle bundle ? bundle.Calls : (IEnumerable<object>)[message]) rooms.Forward(one);
+            if (message is RoomLocate locate) Sender.Tell(new RoomHere(locate.Room), Sender);
+            else foreach (var one in message is RoomCallBundle bundle ? bundle.Calls : (IEnumerable<object>)[message]) rooms.Forward(one);
         }
     }
 

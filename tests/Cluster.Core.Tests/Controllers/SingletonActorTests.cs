@@ -41,6 +41,7 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
 
         await nodes[0].CrashAsync();
         await nodes[1].ServesWithAsync();
+        await TestCluster.UntilAsync("the next term", () => _log.Contains($"start {before + 1}")); // Until then a message may go to the dead node.
 
         Assert.Equal(before + 1, await TokenAsync(nodes[1]));
     }

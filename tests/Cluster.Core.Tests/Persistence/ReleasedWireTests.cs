@@ -11,7 +11,7 @@ public sealed class ReleasedWireTests
     private static readonly WireType[] s_types = [.. RoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types];
 
     /// <summary>Their bytes are held by the tests of their features until a release records them.</summary>
-    private static readonly string[] s_addedSince = ["room.pinned.v1", "room.data.v1", "room.blocked.v1"];
+    private static readonly string[] s_addedSince = ["room.pinned.v1", "room.data.v1", "room.blocked.v1", "room.mail.v1", "room.locate.v1", "room.here.v1"];
 
     /// <summary>Manifest and bytes of each of <see cref="WireSamples.Of54aa57a"/>, as that commit wrote them.</summary>
     private static string[] Recorded => File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "wire.txt"));

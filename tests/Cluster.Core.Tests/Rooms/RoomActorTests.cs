@@ -99,8 +99,8 @@ public sealed class RoomActorTests : TestKit
     {
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
-        for (var i = 2; i <= 2 * RoomActor.SnapshotEvery; i++) Tell(room, i, i % 10 == 0 ? new JoinCommand($"u{i}") : new SayCommand("ann", "hi"));
-        await AnswersAsync((2 * RoomActor.SnapshotEvery) - 1);
+        for (var i = 2; i <= 2 * SnapshotRule.TailMax; i++) Tell(room, i, i % 10 == 0 ? new JoinCommand($"u{i}") : new SayCommand("ann", "hi"));
+        await AnswersAsync((2 * SnapshotRule.TailMax) - 1);
         var standing = await QuestionAsync(room, "u10");
         await StopAsync(room);
         await AwaitAssertAsync(() => Assert.NotNull(_store.Execute("SELECT 1 FROM ac_snapshot WHERE sequence_number >= 1000")));
@@ -171,11 +171,12 @@ public sealed class RoomActorTests : TestKit
     {
         using var asItWas = new TestStore();
         var late = new TaskCompletionSource();
-        using var slow = new RoomJournal(asItWas.Address with { Reach = () => late.Task });
-        var room = Sys.ActorOf(Props.Create(() => new ChatRoomActor("raku", slow, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)));
+        var reads = 0;
+        using var slow = new RoomJournal(asItWas.Address with { Reach = () => ++reads == 1 ? Task.CompletedTask : late.Task }); // The first wakes the room.
+        var room = Sys.ActorOf(ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(slow, new RoomRetention(TimeSpan.Zero, 0))));
         room.Tell(new RoomQuestion("raku", 0, "u1"), TestActor);
-        for (var i = 1; i <= RoomActor.SnapshotEvery; i++) Tell(room, i, new JoinCommand($"u{i}"));
-        await AnswersAsync(RoomActor.SnapshotEvery);
+        for (var i = 1; i <= SnapshotRule.TailMax; i++) Tell(room, i, new JoinCommand($"u{i}"));
+        await AnswersAsync(SnapshotRule.TailMax);
 
         late.SetResult();
         Assert.Null((await AnswersAsync(1))[0].Failure);
@@ -185,16 +186,16 @@ public sealed class RoomActorTests : TestKit
     public async Task A_room_whose_snapshot_is_ahead_of_its_journal_says_so_at_once()
     {
         var room = Start();
-        for (var i = 1; i <= RoomActor.SnapshotWorthwhile; i++) Tell(room, i, new JoinCommand($"u{i}"));
-        await AnswersAsync(RoomActor.SnapshotWorthwhile);
+        for (var i = 1; i <= SnapshotRule.TailMin; i++) Tell(room, i, new JoinCommand($"u{i}"));
+        await AnswersAsync(SnapshotRule.TailMin);
         await StopAsync(room);
         await AwaitAssertAsync(() => Assert.Equal(1L, _store.Execute("SELECT count(*) FROM ac_snapshot")));
-        _store.Execute("DELETE FROM ac_journal WHERE sequence_number > 100");
+        _store.Execute("DELETE FROM ac_journal WHERE sequence_number > 10");
 
         var next = Start();
         await WatchAsync(next);
         next.Tell(new RoomQuestion("raku", 1, "u1"), TestActor);
-        Assert.Equal("Room raku has a snapshot of event 250, but its journal ends at 100: the database has lost events.", (await AnswersAsync(1))[0].Failure?.Text);
+        Assert.Equal("Room raku has a snapshot of event 16, but its journal ends at 10: the database has lost events.", (await AnswersAsync(1))[0].Failure?.Text);
         await ExpectTerminatedAsync(next);
     }
 
@@ -243,6 +244,44 @@ public sealed class RoomActorTests : TestKit
         foreach (var node in nodes) await node.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(100));
     }
 
+    [Fact]
+    public async Task A_room_without_a_snapshot_is_read_in_several_loads()
+    {
+        var room = Start();
+        for (var i = 1; i <= (2 * RoomLoader.EventsPerLoad) + 1; i++) Tell(room, i, new JoinCommand($"u{i}"));
+        await AnswersAsync((2 * RoomLoader.EventsPerLoad) + 1);
+        await StopAsync(room);
+        await JournalStore.Of(Sys).WriteAsync(new StatementWork(new StoreStatement("DELETE FROM ac_snapshot"), default));
+
+        Assert.Equal((2 * RoomLoader.EventsPerLoad) + 1, (await QuestionAsync(Start(), "u1")).Members);
+    }
+
+    [Fact]
+    public async Task A_small_room_that_crashes_has_few_events_to_replay()
+    {
+        var room = Start();
+        await AskAsync(room, 1, new JoinCommand("ann"));
+        for (var i = 2; i <= 300; i++) await AskAsync(room, i, new SayCommand("ann", "hi"));
+        await AwaitAssertAsync(() => Assert.InRange((long)_store.Execute("SELECT sequence_number FROM ac_snapshot")!, 300 - 64, 300));
+    }
+
+    [Fact]
+    public async Task Rooms_that_wake_together_share_their_queries_and_those_with_a_caller_go_first()
+    {
+        var (open, queries) = (new TaskCompletionSource(), 0);
+        var loader = new RoomLoader(_store.Address with { Reach = () => Interlocked.Increment(ref queries) > 0 ? open.Task : Task.CompletedTask });
+        var loads = Enumerable.Range(0, 2_000).Select(i => new RoomLoad($"room/{i}", TestActor)).ToList();
+        foreach (var load in loads) loader.Add(load, isUrgent: false);
+        loader.Add(loads[^1], isUrgent: true);
+        open.SetResult();
+
+        var ended = new List<RoomLoad>();
+        while (ended.Count < loads.Count) ended.Add(await ExpectMsgAsync<RoomLoad>(TimeSpan.FromSeconds(20)));
+        Assert.Equal(loads.Count, ended.Distinct().Count());
+        Assert.Contains(loads[^1], ended.Take(loads.Count - 256));
+        Assert.InRange(queries, 1, 12);
+    }
+
     protected override void AfterAll()
     {
         base.AfterAll();
@@ -256,7 +295,7 @@ public sealed class RoomActorTests : TestKit
         .And(WireSerializer.Setup(RoomWire.Types));
 
     private IActorRef Start(string? name = null) =>
-        Sys.ActorOf(Props.Create(() => new ChatRoomActor("raku", _journal, new RoomRetention(TimeSpan.Zero, 0), TimeProvider.System)), name is null ? null : $"{name}-{++_number}");
+        Sys.ActorOf(ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(_journal, new RoomRetention(TimeSpan.Zero, 0))), name is null ? null : $"{name}-{++_number}");
 
     private async Task StopAsync(IActorRef room)
     {

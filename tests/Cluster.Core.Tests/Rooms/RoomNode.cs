@@ -97,7 +97,7 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
         if (store.IsPostgres && other is null) await RoomWarmUp.RunAsync(node.System, "\u0001warm-up", node._journal);
         var cluster = Cluster.Get(node.System);
         await cluster.JoinAsync(Cluster.Get((other ?? node).System).SelfAddress);
-        node.Rooms = await ChatRoomRegion.StartAsync(node.System, new RegionPlan(ChatRoomRegion.TypeName), settings, node._journal, placement);
+        node.Rooms = await ChatRoomRegion.StartAsync(node.System, new RegionPlan(ChatRoomRegion.TypeName), settings, node.Host.Owners, placement);
         node.Host.Start(node.System, node.Rooms, await PresenceRegion.StartAsync(node.System, new RegionPlan(PresenceRegion.TypeName), node._presence));
         return node;
     }

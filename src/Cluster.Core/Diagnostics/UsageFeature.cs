@@ -1,0 +1,93 @@
+using System.Diagnostics;
+using System.Reflection;
+using ActorCluster.Backups;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+using Microsoft.Data.Sqlite;
+
+namespace ActorCluster.Diagnostics;
+
+/// <summary>Samples what this node does and uses, for the control centre and the metrics.</summary>
+/// <param name="node">The node's state.</param>
+/// <param name="data">Its data folder.</param>
+internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
+{
+    public static readonly IReadOnlyList<Migration> Tables = [new("usage", 1, UsageTable.Statements)];
+
+    public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan FirstAfter = TimeSpan.FromSeconds(2);
+
+    private readonly long _began = Stopwatch.GetTimestamp();
+    private volatile LastBackup? _backup;
+
+    /// <summary>With the first digits of the commit, if the build names one.</summary>
+    public static string Version { get; } =
+        typeof(UsageFeature).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+') switch
+        {
+            [var number, { Length: > 7 } commit] => $"{number}+{commit[..7]}",
+            var parts => string.Join('+', parts),
+        };
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
+
+    public override void Serve(NodeContext context, NodeLife life)
+    {
+        node.Meters.ShowGauge("disk.free", "By", "Free space on the disk of the SQLite file, or else of the data folder.", () => FreeDiskBytes());
+        node.Meters.ShowGauge("backup.age", "s", "The age of the cluster's last backup.", () => (TimeProvider.System.GetUtcNow() - _backup?.At)?.TotalSeconds);
+        context.WhileServing.Start(stop => SampleAsync(life, stop), context.Log);
+    }
+
+    private async Task SampleAsync(NodeLife life, CancellationToken stop)
+    {
+        var before = Counters();
+        for (var pause = FirstAfter; ; pause = Every)
+        {
+            await Task.Delay(pause, stop).ConfigureAwait(false);
+            var now = Counters();
+            var seconds = Stopwatch.GetElapsedTime(before.At, now.At).TotalSeconds;
+            var sample = new UsageSample(node.Name, Version)
+            {
+                Life = life.Self.Id,
+                Uptime = Stopwatch.GetElapsedTime(_began),
+                Connections = node.Meters.Connections(),
+                MessagesPerSecond = (now.Messages - before.Messages) / seconds,
+                Latency = node.Meters.Latencies.Take(),
+                Cpu = Math.Min(1, (now.Cpu - before.Cpu).TotalSeconds / seconds / Environment.ProcessorCount),
+                MemoryBytes = Environment.WorkingSet,
+                FreeDiskBytes = FreeDiskBytes(),
+            };
+            before = now;
+            if (life.StoreFault is null) await WriteAsync(sample).WaitAsync(stop).ConfigureAwait(false);
+        }
+    }
+
+    private async Task WriteAsync(UsageSample sample)
+    {
+        try
+        {
+            _backup = await node.AdminLine.ReadAsync(db => BackupFolder.LastAsync(node.Store, db)).ConfigureAwait(false);
+            await node.AdminLine.TransactAsync(db => new UsageTable(node.Store, db).AddAsync(sample)).ConfigureAwait(false);
+        }
+        catch (StoreUnavailableException)
+        {
+            // The node reports that the database fails; the charts have a gap.
+        }
+    }
+
+    private (long At, long Messages, TimeSpan Cpu) Counters() => (Stopwatch.GetTimestamp(), node.Meters.Messages, Environment.CpuUsage.TotalTime);
+
+    private long? FreeDiskBytes()
+    {
+        try
+        {
+            var file = node.Store.IsPostgres ? null : new SqliteConnectionStringBuilder(node.Store.ConnectionString).DataSource;
+            return new DriveInfo(file is null ? Path.GetFullPath(data) : StoreLocation.RealPathOf(file)).AvailableFreeSpace;
+        }
+        catch (Exception cause) when (cause is IOException or ArgumentException or UnauthorizedAccessException)
+        {
+            return null; // A node on PostgreSQL may have no data folder.
+        }
+    }
+}

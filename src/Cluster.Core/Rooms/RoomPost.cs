@@ -1,0 +1,88 @@
+using System.Collections.Concurrent;
+using ActorCluster.Persistence;
+using Akka.Actor;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Gathers what the rooms of this node send while the thread pool is busy, as one mail for each node. Waits for no clock; thread-safe.</summary>
+internal sealed class RoomPost : IThreadPoolWorkItem
+{
+    private readonly Lock _lock = new();
+    private readonly ConcurrentDictionary<IActorRef, MailPeer> _peers = new();
+    private readonly List<(MailPeer Peer, List<IWire> Items)> _leaving = [];
+    private readonly List<MailPeer> _due = [];
+    private Action<MailPeer, IReadOnlyList<IWire>> _readOwn = static (_, _) => { };
+    private volatile IActorRef? _self;
+    private bool _isQueued;
+
+    /// <summary>Takes this node's mail; null until it serves.</summary>
+    public IActorRef? Self => _self;
+
+    /// <param name="self">Takes the mail of other nodes.</param>
+    /// <param name="readOwn">Takes what rooms send to their own node, one call at a time.</param>
+    public void Open(IActorRef self, Action<MailPeer, IReadOnlyList<IWire>> readOwn)
+    {
+        _readOwn = readOwn;
+        Add(self);
+        _self = self;
+    }
+
+    /// <summary>Null for a node that has never sent mail: it may not understand any.</summary>
+    public MailPeer? Find(IActorRef node) => _peers.GetValueOrDefault(node);
+
+    public MailPeer Add(IActorRef node) => _peers.GetOrAdd(node, static actor => new MailPeer(actor));
+
+    public MailPeer? Remove(IActorRef node)
+    {
+        if (_peers.TryRemove(node, out var peer)) peer.IsGone = true;
+        return peer;
+    }
+
+    /// <summary>Sends each node a mail, even an empty one, by which it notices if the last one was lost.</summary>
+    public void Confirm()
+    {
+        foreach (var (_, peer) in _peers)
+            if (!peer.IsSelf) Send(peer, null);
+    }
+
+    public void Send(MailPeer peer, IWire? item)
+    {
+        lock (_lock)
+        {
+            if (peer.Waiting is null) _due.Add(peer);
+            peer.Waiting ??= [];
+            if (item is not null) peer.Waiting.Add(item);
+            if (_isQueued) return;
+            _isQueued = true;
+        }
+        ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false); // Behind the other rooms of the same commit.
+    }
+
+    void IThreadPoolWorkItem.Execute()
+    {
+        lock (_lock)
+        {
+            foreach (var peer in _due)
+            {
+                _leaving.Insert(peer.IsSelf ? _leaving.Count : 0, (peer, peer.Waiting!));
+                peer.Waiting = null;
+            }
+            _due.Clear();
+        }
+        foreach (var (peer, items) in _leaving) Deliver(peer, items);
+        _leaving.Clear();
+        lock (_lock)
+        {
+            _isQueued = _due.Count > 0;
+            if (!_isQueued) return;
+        }
+        ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+    }
+
+    private void Deliver(MailPeer peer, List<IWire> items)
+    {
+        if (peer.IsGone) return;
+        if (peer.IsSelf) _readOwn(peer, items);
+        else foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf).DefaultIfEmpty(items)) peer.Actor.Tell(new RoomMail(++peer.Sent, some), _self);
+    }
+}

@@ -1,0 +1,160 @@
+using System.Runtime.InteropServices;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>
+/// Knows on which node each shard is, so that calls to many rooms travel as one mail. It is only a shortcut: that node's shard region still decides,
+/// and forwards what has moved. Calls to a shard whose node is not known wait here, while one message asks for it. Knows no clock; thread-safe.
+/// </summary>
+/// <param name="outbox">Sends.</param>
+/// <param name="shardOf">The shard of a room; null for a room whose calls always go through the region.</param>
+internal sealed class RoomRoutes(CallOutbox outbox, Func<string, string?> shardOf)
+{
+    private const int AskAgainMs = 50;
+    private const int AskAgainMsMax = 400;
+
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, Shard> _shards = new(StringComparer.Ordinal);
+    private readonly HashSet<Shard> _sought = [];
+    private volatile bool _usesMail;
+
+    /// <summary>Called with a room before a call that has waited for its shard leaves; the result is sent ahead of it.</summary>
+    public Func<string, IRoomMessage?> Ahead { get; set; } = static _ => null;
+
+    /// <summary>How long a call that went by mail waits at least until it is repeated.</summary>
+    public int PauseMs { get; set; }
+
+    /// <summary>How many calls waited for their shard at the last tick.</summary>
+    public int Held { get; private set; }
+
+    public bool UsesMail => _usesMail;
+
+    /// <summary>Sends a call, or keeps it until its shard is found.</summary>
+    public void Send(PendingCall call, long nowMs)
+    {
+        var message = (IRoomMessage)call.Message;
+        lock (_lock)
+        {
+            if (call.IsHeld) return;
+            var shard = ShardOf(message.Room);
+            if (call.Via is not null && shard?.Home == call.Via) shard.Home = null; // It went unanswered there.
+            if (shard is not { Home: null })
+            {
+                Dispatch(call, shard?.Home, nowMs);
+                return;
+            }
+            call.IsHeld = true;
+            shard.Held.Add(call);
+            Seek(shard, message.Room, nowMs);
+        }
+    }
+
+    /// <summary>False while the room's shard is still to be found.</summary>
+    /// <param name="message">Is not kept.</param>
+    /// <param name="nowMs">By the clock of the calls.</param>
+    /// <param name="wasUnanswered">The shard is to be found anew.</param>
+    public bool TrySend(IRoomMessage message, long nowMs, bool wasUnanswered = false)
+    {
+        lock (_lock)
+        {
+            var shard = ShardOf(message.Room);
+            if (wasUnanswered) shard?.Home = null;
+            if (shard is { Home: null }) Seek(shard, message.Room, nowMs);
+            else outbox.Add(message, shard?.Home);
+            return shard is not { Home: null };
+        }
+    }
+
+    /// <summary>The answer to a <see cref="RoomLocate"/>.</summary>
+    public void Found(string room, MailPeer home, long nowMs)
+    {
+        lock (_lock)
+        {
+            if (ShardOf(room) is not { Home: null } shard || home.IsGone) return;
+            shard.Home = home;
+            Release(shard, nowMs);
+        }
+    }
+
+    /// <summary>A room has answered from a node; null if not by mail. If its shard has moved, the question follows the calls that are being forwarded.</summary>
+    public void Heard(string room, MailPeer? from, long nowMs)
+    {
+        lock (_lock)
+        {
+            if (ShardOf(room) is not { Home: { } former } shard || former == from) return;
+            _sought.Add(shard);
+            (shard.Home, shard.AskAtMs, shard.PauseMs) = (null, nowMs + (2 * AskAgainMs), AskAgainMs);
+            outbox.Add(new RoomLocate(room), former);
+        }
+    }
+
+    /// <summary>A node has ended. Its shards are to be found anew, and soon, since what was asked before may have gone to it.</summary>
+    public void Forget(MailPeer node)
+    {
+        lock (_lock)
+        {
+            foreach (var shard in _shards.Values.Where(shard => shard.Home == node)) shard.Home = null;
+            foreach (var shard in _sought) (shard.AskAtMs, shard.PauseMs) = (0, AskAgainMs);
+        }
+    }
+
+    /// <param name="usesMail">All members understand it.</param>
+    /// <param name="nowMs">By the clock of the calls.</param>
+    public void Tick(bool usesMail, long nowMs)
+    {
+        lock (_lock)
+        {
+            _usesMail = usesMail;
+            Held = _sought.Sum(shard => shard.Held.Count);
+            if (_sought.Count == 0 && usesMail) return;
+            foreach (var shard in _sought.ToList())
+            {
+                shard.Held.RemoveAll(call => call.HasEnded);
+                if (!usesMail) Release(shard, nowMs);
+                else if (shard.Held.Count > 0) Seek(shard, shard.Held[0].Target, nowMs);
+            }
+            if (!usesMail) _shards.Clear();
+        }
+    }
+
+    private Shard? ShardOf(string room) =>
+        _usesMail && shardOf(room) is { } name ? CollectionsMarshal.GetValueRefOrAddDefault(_shards, name, out _) ??= new Shard() : null;
+
+    private void Seek(Shard shard, string room, long nowMs)
+    {
+        if (_sought.Add(shard)) (shard.AskAtMs, shard.PauseMs) = (0, AskAgainMs);
+        if (nowMs < shard.AskAtMs) return;
+        (shard.AskAtMs, shard.PauseMs) = (nowMs + shard.PauseMs, Math.Min(2 * shard.PauseMs, AskAgainMsMax));
+        outbox.Add(new RoomLocate(room));
+    }
+
+    private void Release(Shard shard, long nowMs)
+    {
+        _sought.Remove(shard);
+        shard.Held.Sort(static (one, other) => one.Number.CompareTo(other.Number));
+        foreach (var call in shard.Held.Where(call => !call.HasEnded))
+        {
+            if (Ahead(call.Target) is { } first) outbox.Add(first, shard.Home);
+            Dispatch(call, shard.Home, nowMs);
+        }
+        shard.Held = [];
+    }
+
+    private void Dispatch(PendingCall call, MailPeer? home, long nowMs)
+    {
+        call.Sent(nowMs, home is null ? 0 : PauseMs); // Mail is hardly ever lost, unless its node ends, which is noticed.
+        (call.Via, call.IsHeld) = (home, false);
+        outbox.Add((IRoomMessage)call.Message, home);
+    }
+
+    private sealed class Shard
+    {
+        public MailPeer? Home { get; set; }
+
+        public List<PendingCall> Held { get; set; } = [];
+
+        public long AskAtMs { get; set; }
+
+        public int PauseMs { get; set; }
+    }
+}

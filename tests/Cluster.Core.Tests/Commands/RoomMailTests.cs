@@ -1,0 +1,213 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
+using ActorCluster.Tests.Storage;
+using Akka.Actor;
+using Akka.TestKit;
+using Akka.TestKit.Xunit2;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Commands;
+
+/// <summary>A node's side of the mail. The test plays its shard region, and a node in a second actor system.</summary>
+public sealed class RoomMailTests : TestKit, INodeView
+{
+    private const string Settings = "akka { actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }";
+    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(20);
+
+    private readonly TestStore _store = new();
+    private readonly ActorSystem _far = ActorSystem.Create("far", SetupOf());
+    private readonly ChatHost _host;
+    private readonly TestProbe _other;
+    private string? _older;
+    private long _id;
+
+    public RoomMailTests(ITestOutputHelper output)
+        : base(SetupOf(), "test", output)
+    {
+        _host = new ChatHost(this, new RoomSettings { AskTimeout = TimeSpan.FromMinutes(1) }, new RoomJournal(_store.Address));
+        _other = CreateTestProbe(_far);
+    }
+
+    HostState INodeView.State => HostState.Serving;
+
+    ImmutableArray<ChatNode> INodeView.Nodes => [];
+
+    public string? MemberWithout(string capability) => _older;
+
+    [Fact]
+    public async Task Calls_wait_for_their_shard_and_go_to_its_node_together_in_order()
+    {
+        _host.Start(Sys, TestActor, null);
+        var rooms = Enumerable.Range(0, 100_000).Select(i => $"room{i}").Where(room => ChatRoomRegion.ShardOf(room) == "7").Take(50).ToList();
+        foreach (var room in rooms) _ = SayAsync(room);
+        await ExpectMsgAsync<RoomLocate>(Soon);
+        await FromOtherAsync(new RoomHere(rooms[0]));
+
+        var mails = new List<RoomMail>();
+        while (mails.Sum(mail => mail.Items.Count) < rooms.Count) mails.Add(await ToOtherAsync());
+        Assert.Equal(rooms, mails.SelectMany(mail => mail.Items).Cast<RoomCall>().Select(call => call.Room).Take(rooms.Count));
+    }
+
+    [Fact]
+    public async Task A_call_that_its_node_does_not_answer_is_led_by_the_region_again()
+    {
+        _host.Start(Sys, TestActor, null);
+        var reply = SayAsync("raku");
+        await ExpectMsgAsync<RoomLocate>(Soon);
+        await FromOtherAsync(new RoomHere("raku"));
+        await ToOtherAsync();
+
+        // The room is on this node now.
+        while (await ReceiveOneAsync(Soon) is var next && next is RoomLocate or RoomCall && !reply.IsCompleted)
+        {
+            LastSender.Tell(next is RoomCall call ? new RoomAnswers([new(call.Number, new RoomReply(RoomRefusal.None, 5, 1))]) : new RoomHere("raku"), LastSender);
+            if (next is RoomCall) break;
+        }
+        Assert.Equal(5, (await reply.WaitAsync(Soon)).Seq);
+    }
+
+    [Fact]
+    public async Task After_a_move_no_call_overtakes_those_that_the_former_node_still_forwards()
+    {
+        _host.Start(Sys, TestActor, null);
+        var first = SayAsync("raku");
+        await FromOtherAsync(new RoomHere("raku"));
+        var call = (RoomCall)(await ToOtherAsync()).Items[0];
+        (await HostAsync()).Tell(new RoomMail(1, [new RoomAnswers([new(call.Number, new RoomReply(RoomRefusal.None, 5, 1))])]), CreateTestProbe(_far));
+        await first.WaitAsync(Soon);
+
+        _ = SayAsync("raku");
+        await _other.FishForMessageAsync(message => message is RoomMail { Items: [RoomLocate] }, Soon);
+        await FromOtherAsync(new RoomHere("raku"));
+        Assert.Equal(2, ((RoomCall)(await ToOtherAsync()).Items[0]).Id.Sequence);
+    }
+
+    [Fact]
+    public async Task A_node_whose_region_has_ended_sends_calls_back()
+    {
+        var region = CreateTestProbe();
+        _host.Start(Sys, region, null);
+        Sys.Stop(region);
+        var call = new RoomCall("raku", 9, new SayCommand("ann", "hi"), default, 0);
+        await AwaitAssertAsync(
+            async () =>
+            {
+                await FromOtherAsync(new RoomMail(0, [call]));
+                var mail = await _other.FishForMessageAsync<RoomMail>(mail => mail.Items.Count > 0, TimeSpan.FromSeconds(1));
+                Assert.Equal(HostFailure.Unavailable, ((RoomAnswers)mail.Items[0]).Items[0].Failure?.Kind);
+            },
+            Soon);
+    }
+
+    [Fact]
+    public async Task Beside_an_older_node_calls_go_through_the_region_as_they_are()
+    {
+        _older = "node2";
+        _host.Start(Sys, TestActor, null);
+        _ = SayAsync("raku");
+        Assert.Equal("raku", (await ExpectMsgAsync<RoomCall>(Soon)).Room);
+    }
+
+    [Fact]
+    public async Task Calls_that_wait_when_an_older_node_comes_go_through_the_region()
+    {
+        _host.Start(Sys, TestActor, null);
+        _ = SayAsync("raku");
+        await ExpectMsgAsync<RoomLocate>(Soon);
+        _older = "node2";
+        await FishForMessageAsync(message => message is RoomCall, Soon);
+    }
+
+    [Theory]
+    [InlineData("a mail is lost")]
+    [InlineData("the room ends")]
+    [InlineData("the node ends")]
+    public async Task A_subscriber_is_told_to_ask_again_when(string what)
+    {
+        _host.Start(Sys, TestActor, null);
+        var listener = new Listener();
+        _host.Follow("raku", listener);
+        await FromOtherAsync(new RoomMail(1, [new RoomListening("raku", 4, 1)]));
+        await FromOtherAsync(new RoomMail(2, [new RoomNews("raku", [new RoomItem(5, new SaidEvent("ann", "hi"), 0)])]));
+        await AwaitAssertAsync(() => Assert.Equal(["following 4", "news 5"], listener.Heard), Soon);
+
+        if (what == "the node ends") _far.Stop(_other);
+        else await FromOtherAsync(what == "a mail is lost" ? new RoomMail(4, []) : new RoomMail(3, [new RoomGone("raku")]));
+        await AwaitAssertAsync(() => Assert.Equal(["following 4", "news 5", "gone"], listener.Heard), Soon);
+    }
+
+    [Fact]
+    public async Task A_node_confirms_its_last_mail_when_nothing_follows()
+    {
+        _host.Start(Sys, TestActor, null);
+        await FromOtherAsync(new RoomMail(0, [new RoomListen("raku")]));
+        await ExpectMsgAsync<RoomListen>(Soon);
+        Assert.Equal(1, (await _other.ExpectMsgAsync<RoomMail>(Soon)).Number);
+        Assert.Equal(2, (await _other.ExpectMsgAsync<RoomMail>(Soon)).Number);
+    }
+
+    [Fact]
+    public void Mail_is_split_to_fit_the_frames_of_the_stock_transport()
+    {
+        var text = new string('語', 4_000);
+        List<IWire> items = [.. Enumerable.Range(1, 200).Select(seq => new RoomNews($"room{seq}", [new RoomItem(seq, new SaidEvent("ann", text), 0)]))];
+        var mails = FrameBudget.Split(items, FrameBudget.SizeOf).ToList();
+        Assert.Equal(items, mails.SelectMany(some => some));
+        Assert.All(mails, some => Assert.InRange(RoomWire.Stored(new RoomMail(1, some)).Bytes.Length, 1, FrameBudget.Bytes));
+    }
+
+    [Fact]
+    public void Each_kind_of_item_crosses_a_link_in_a_mail()
+    {
+        var call = new RoomCall("raku", 1, new SayCommand("ann", "hi"), new CommandId(new ClientId(2), 3), 2);
+        IWire[] items =
+        [
+            call, new RoomCallBundle([call]), new RoomQuestion("raku", 4, "ann", true), new RoomListen("raku", Stop: true), new RoomLocate("raku"),
+            new RoomTyping("raku", "ann"),
+            new RoomAnswers([new(1, new RoomReply(RoomRefusal.None, 5, 6))]), new RoomListening("raku", 7, 8),
+            new RoomNews("raku", [new RoomItem(9, new SaidEvent("ann", "hi"), 10)]),
+        ];
+        var (_, manifest, bytes) = RoomWire.Stored(new RoomMail(11, [.. items, new RoomGone("raku")]));
+        var read = (RoomMail)RoomWire.Types.Single(type => type.Manifests.Contains(manifest)).Read(manifest, bytes);
+        Assert.Equal((11, new RoomGone("raku")), (read.Number, read.Items[^1]));
+        Assert.Equal(items.Select(item => RoomWire.Stored(item).Bytes), read.Items.SkipLast(1).Select(item => RoomWire.Stored(item).Bytes));
+    }
+
+    protected override void AfterAll()
+    {
+        _host.DisposeAsync().AsTask().Wait(TimeSpan.FromSeconds(5));
+        Shutdown(_far);
+        base.AfterAll();
+        _store.Dispose();
+    }
+
+    private static Akka.Actor.Setup.ActorSystemSetup SetupOf() => BootstrapSetup.Create()
+        .WithConfig(Akka.Configuration.ConfigurationFactory.ParseString(Settings).WithFallback(DefaultConfig)).And(WireSerializer.Setup(RoomWire.Types));
+
+    private Task<RoomReply> SayAsync(string room) =>
+        _host.ExecuteAsync(room, new SayCommand("ann", "hi"), new CommandId(new ClientId(7), ++_id), IRoomHost.Unordered);
+
+    private Task<IActorRef> HostAsync() => _far.ActorSelection($"{Akka.Cluster.Cluster.Get(Sys).SelfAddress}/user/{PresenceRegion.Holder}").ResolveOne(Soon);
+
+    private async Task FromOtherAsync(object message) => (await HostAsync()).Tell(message, _other);
+
+    private async Task<RoomMail> ToOtherAsync() => (RoomMail)await _other.FishForMessageAsync(message => message is RoomMail { Number: 0 }, Soon);
+
+    private sealed class Listener : IRoomListener
+    {
+        public ConcurrentQueue<string> Heard { get; } = [];
+
+        public void Following(long head, int members) => Heard.Enqueue($"following {head}");
+
+        public void News(IReadOnlyList<RoomItem> items) => Heard.Enqueue($"news {items[0].Seq}");
+
+        public void OwnerGone() => Heard.Enqueue("gone");
+    }
+}
