@@ -123,5 +123,6 @@ export function drawCharts(target, history) {
   const legend = history.history.map((node, i) => html('li', '',
     svg('svg', { 'viewBox': '0 0 24 8', 'aria-hidden': 'true' }, svg('path', { class: `line line${i % LINE_STYLES}`, d: 'M1 4h22' })),
     node.name));
-  target.replaceChildren(html('ul', 'legend', ...legend), ...CHARTED.map(figure => chartOf(history, figure)));
+  const named = Object.assign(html('ul', 'legend', ...legend), { ariaLabel: t('Nodes') });
+  target.replaceChildren(named, ...CHARTED.map(figure => chartOf(history, figure)));
 }
