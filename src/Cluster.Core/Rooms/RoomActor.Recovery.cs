@@ -65,7 +65,7 @@ internal abstract partial class RoomActor
         }
         catch (Exception cause) when (cause is InvalidDataException or InvalidProtocolBufferException)
         {
-            // It stays, to say so: a room that stopped here would begin anew with each call.
+            // It keeps running to report that: a room that stopped here would restart with each call.
             _leaving = new RoomFailure(HostFailure.Faulted, $"{Called} cannot be read at event {seq}: {cause.Message}");
             Context.GetLogger().Error("{0}", _leaving.Text);
             return false;

@@ -7,7 +7,8 @@ namespace ActorCluster.Rooms;
 /// <summary>The owner of a room: writes what <see cref="RoomMemory"/> decides, and only then answers and tells others.</summary>
 /// <remarks>
 /// It decides on while it writes, so that a busy room's events share a commit. Each answer waits until all that it may rest on is written. Its rows
-/// are those of Akka.Persistence, but it is no persistent actor: that costs six more messages for each write, and three queries for each room that wakes.
+/// are those of Akka.Persistence, but it is no persistent actor: that costs six more messages for each write, and three queries for each
+/// room that wakes.
 /// </remarks>
 internal abstract partial class RoomActor : UntypedActor
 {
