@@ -32,6 +32,12 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
     [Fact]
     public async Task All_features_work_and_the_applications_settings_regions_and_journal_stay_its_own()
     {
+        // First, on a file of its own: Akka.Persistence.Sql holds SQLite's write lock while the JIT compiles its first queries.
+        await using var plain = new StockCluster(output);
+        var alone = await plain.StartAsync(akka => WithHotel(akka), hasServices: false);
+        Assert.Equal("stored lobby", await StoreAsync(alone));
+        var stock = alone.GetRequiredService<ActorSystem>();
+
         await using var cluster = new StockCluster(output);
         var terms = new ConcurrentQueue<string>();
         var ann = await cluster.StartAsync(With);
@@ -51,13 +57,11 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         Assert.Empty((await ann.GetRequiredService<IClientSessions>().DisconnectUserAsync("eve")).Unreached);
         Assert.Equal(ann.GetRequiredService<IGatewayNode>().Secrets.Single(), bob.GetRequiredService<IGatewayNode>().Secrets.Single());
 
-        Assert.Equal("stored lobby", await ann.GetRequiredService<ActorRegistry>().Get<HotelRoom>().Ask<string>("lobby", TestCluster.Patience));
+        Assert.Equal("stored lobby", await StoreAsync(ann));
         var database = new TestStore(StoreLocation.OfFile(cluster.File));
         Assert.Equal("hotel", database.Execute(
             "SELECT group_concat(DISTINCT persistence_id) FROM journal WHERE persistence_id NOT LIKE '/system/sharding/room%'"));
         Assert.Equal(0L, database.Execute("SELECT count(*) FROM ac_journal WHERE persistence_id = 'hotel'"));
-        await using var plain = new StockCluster(output);
-        var stock = (await plain.StartAsync(null)).GetRequiredService<ActorSystem>();
         Assert.All(
             (string[])
             [
@@ -68,8 +72,13 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
             key => Assert.Equal(stock.Settings.Config.GetString(key), ann.GetRequiredService<ActorSystem>().Settings.Config.GetString(key)));
         Assert.Empty(ann.GetRequiredService<IGatewayNode>().Status().Findings);
 
-        void With(AkkaConfigurationBuilder akka) => akka
-            .WithShardRegion<HotelRoom>("room", _ => Props.Create<HotelRoom>(), s_extractor, new ShardOptions())
+        static Task<string> StoreAsync(IServiceProvider node) =>
+            node.GetRequiredService<ActorRegistry>().Get<HotelRoom>().Ask<string>("lobby", TestCluster.Patience);
+
+        static AkkaConfigurationBuilder WithHotel(AkkaConfigurationBuilder akka) =>
+            akka.WithShardRegion<HotelRoom>("room", _ => Props.Create<HotelRoom>(), s_extractor, new ShardOptions());
+
+        void With(AkkaConfigurationBuilder akka) => WithHotel(akka)
             .WithChatRooms().WithPresence().WithConferences().WithJob<Idle>()
             .WithSingletonActor<SingletonActorTests.Tally>("tally", (term, _) => Props.Create(() => new SingletonActorTests.Tally(term.Token, terms)));
     }
