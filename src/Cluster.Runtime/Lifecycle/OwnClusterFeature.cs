@@ -67,8 +67,8 @@ internal sealed class OwnClusterFeature : MembershipFeature
 
         var table = MembershipTable.At(Node.Store, Node.Times);
         var self = Node.NewRow(cluster);
-        var joining = new Joining(
-            system, cluster, table, self, Rules.Shared(Downing), _secret.Marks, Node.Options, Task.WhenAll(context.WarmUps), Node.Origin!);
+        var original = Node.Origin!.HasMoved ? new OriginalWait(address => Ways.Transport!.Dialler.ReachesAsync(Address.Parse(address))) : null;
+        var joining = new Joining(system, cluster, table, self, Rules.Shared(Downing), _secret.Marks, Node.Options, Task.WhenAll(context.WarmUps), original);
         return Task.FromResult(new NodeLife(system, table, self, joining, Rules, Node.Times, context.Log) { AdmitsOnlyRegistered = true });
     }
 

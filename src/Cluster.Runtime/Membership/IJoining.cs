@@ -9,7 +9,7 @@ internal interface IJoining
     string? WaitsFor { get; }
 
     /// <summary>While true, this node downs nobody: it is still finding out whether its rows are those of a running cluster.</summary>
-    bool HoldsVerdicts(TimeSpan now) => false;
+    bool HoldsVerdicts(Roster roster, LifeWatch watch, TimeSpan now) => false;
 
     /// <summary>One step.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; the step is to be repeated.</exception>

@@ -1,5 +1,4 @@
 using ActorCluster.Common;
-using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -9,7 +8,7 @@ namespace ActorCluster.Membership;
 /// <remarks>Not thread-safe, but for <see cref="WaitsFor"/>.</remarks>
 internal sealed class Joining(
     ActorSystem system, Cluster cluster, MembershipTable place, Life self, SharedSettings settings, IReadOnlyList<string> secretMarks, RuntimeOptions options,
-    Task warm, StoreOrigin origin) : IJoining
+    Task warm, OriginalWait? original) : IJoining
 {
     /// <summary>A member that does not let this node in within that time is asked again, or another one.</summary>
     private static readonly TimeSpan LetInWithin = TimeSpan.FromSeconds(2);
@@ -17,12 +16,8 @@ internal sealed class Joining(
     /// <summary>Most waits are over before an operator could read of them.</summary>
     private static readonly TimeSpan WorthTellingAfter = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long members get to say that they use another database, where this one has moved.</summary>
-    private static readonly TimeSpan OriginalAnswersWithin = TimeSpan.FromSeconds(8);
-
     private readonly Greetings _greetings = new(system);
     private readonly Admission _admission = new(system, self);
-    private TimeSpan? _beganAt;
     private string? _joins;
     private long _asked;
     private TimeSpan _askedAt;
@@ -32,7 +27,9 @@ internal sealed class Joining(
 
     public string? WaitsFor => _waitsFor;
 
-    public bool HoldsVerdicts(TimeSpan now) => origin.HasMoved && now - (_beganAt ??= now) < OriginalAnswersWithin;
+    // With another secret it would get no answer, and is meant to be a cluster of its own.
+    public bool HoldsVerdicts(Roster roster, LifeWatch watch, TimeSpan now) =>
+        original is not null && secretMarks.Contains(roster.SecretMark) && original.Lasts(roster, watch, now);
 
     public async Task<JoinOutcome> NextAsync(Roster roster, LifeWatch watch, TimeSpan now)
     {
@@ -53,13 +50,13 @@ internal sealed class Joining(
             cluster.Join(cluster.SelfAddress);
             return new JoinOutcome();
         }
-        if (roster.In.Where(member => !watch.HasMoved(member)).ToList().FindAll(_admission.IsUnknownTo) is [var original, ..])
+        if (roster.In.Where(member => !watch.HasMoved(member)).ToList().FindAll(_admission.IsUnknownTo) is [var other, ..])
         {
             // Read after the answer: a fail-over of the database may have lost this node's row for everybody.
             if ((await place.ReadAsync().ConfigureAwait(false)).Find(self.Id) is null) return new JoinOutcome();
             return new JoinOutcome(End: new NodeEnd(
                 ExitCodes.StoreMismatch,
-                $"This node's database is a copy: {original.Name} runs at {original.Address} on another one. Give Cluster:Store the cluster's database. " +
+                $"This node's database is a copy: {other.Name} runs at {other.Address} on another one. Give Cluster:Store the cluster's database. " +
                 "To run a separate cluster on the copy, give it another Cluster:Secret.",
                 BeginsAnew: false));
         }

@@ -262,7 +262,7 @@ internal sealed class NodeLife : IAsyncDisposable
         var verdicts = _judge.Look(roster, IsHeard, IsSuspect, Now);
         if (FollowsAkka) verdicts = [.. verdicts.Select(v => (v.Life, Following.Allowed(v.Reasons, Following.IsMember(_cluster, v.Life))))];
         else if (_judge.Stops is { } why && !_leaving) End(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true));
-        if (!_joined.Task.IsCompleted && _joining.HoldsVerdicts(Now)) return Told(roster);
+        if (!_joined.Task.IsCompleted && _joining.HoldsVerdicts(roster, _judge.Watch, Now)) return Told(roster);
         var changed = false;
         var me = roster.Find(Self.Id)!;
         // Whoever is no member by the actor system's word hears nobody, and says nothing by that.

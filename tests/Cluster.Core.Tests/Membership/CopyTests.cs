@@ -34,17 +34,38 @@ public sealed class CopyTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task It_is_refused_also_if_the_original_is_slow_to_answer()
+    {
+        await using var net = new TestNet(output);
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        var copy = CopyOf(net, ann);
+        ann.CutStore();
+
+        var bob = net.Start("bob", copy);
+        await net.NotedAsync("no heartbeat of ann");
+        await Task.Delay(TimeSpan.FromSeconds(8)); // Longer than it waits where nothing listens.
+        ann.HealStore();
+
+        Assert.Equal(ExitCodes.StoreMismatch, await bob.Ended.WaitAsync(TimeSpan.FromSeconds(30)));
+    }
+
+    [Fact]
     public async Task One_on_a_copied_file_says_that_it_may_be_a_second_cluster()
     {
         await using var net = new TestNet(output);
         var ann = (await net.StartInOrderAsync("ann"))[0];
-        var copy = Path.Combine(Directory.CreateDirectory(Path.Combine(net.Folder, "copy")).FullName, "cluster.db");
         await ann.StopAsync();
-        new TestStore(ann.Node.Store).Execute($"VACUUM INTO '{copy}'");
 
-        var bob = net.Start("bob", copy);
+        var bob = net.Start("bob", CopyOf(net, ann));
 
         await bob.ServesWithAsync();
         Assert.Contains(bob.Status.Findings, finding => finding.Text.Contains("these are two clusters", StringComparison.Ordinal));
+    }
+
+    private static string CopyOf(TestNet net, TestNode node)
+    {
+        var copy = Path.Combine(Directory.CreateDirectory(Path.Combine(net.Folder, "copy")).FullName, "cluster.db");
+        new TestStore(node.Node.Store).Execute($"VACUUM INTO '{copy}'");
+        return copy;
     }
 }

@@ -23,7 +23,7 @@ internal static class StoreFaults
         await node.StartAsync();
         return async () =>
         {
-            await Await.UntilAsync("the node on the copy has decided", Limit, async () =>
+            await Await.UntilAsync("the node on the copy has decided", Limit + TimeSpan.FromSeconds(30), async () =>
                 node.Process.HasExited || await node.IsReadyAsync(), node.DescribeAsync);
             var (isRefused, members) = (node.Process is { HasExited: true, ExitCode: 78 }, await node.MembersUpAsync());
             await node.KillAsync();
