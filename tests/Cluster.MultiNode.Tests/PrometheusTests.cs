@@ -32,8 +32,11 @@ public sealed partial class PrometheusTests : IAsyncDisposable
     public async Task Each_alert_fires_on_its_fault_and_none_on_a_healthy_cluster()
     {
         var cases = Path.Combine(AppContext.BaseDirectory, "prometheus-alerts.test.yml");
-        Assert.All(AlertName().Matches(File.ReadAllText(Rules)), alert => Assert.Contains(alert.Groups[1].Value, File.ReadAllText(cases), StringComparison.Ordinal));
-        using var tool = Process.Start(new ProcessStartInfo("promtool", ["test", "rules", cases]) { RedirectStandardError = true, RedirectStandardOutput = true })!;
+        Assert.All(
+            AlertName().Matches(File.ReadAllText(Rules)),
+            alert => Assert.Contains(alert.Groups[1].Value, File.ReadAllText(cases), StringComparison.Ordinal));
+        using var tool = Process.Start(
+            new ProcessStartInfo("promtool", ["test", "rules", cases]) { RedirectStandardError = true, RedirectStandardOutput = true })!;
         var said = await Task.WhenAll(tool.StandardError.ReadToEndAsync(), tool.StandardOutput.ReadToEndAsync());
         await tool.WaitForExitAsync();
         Assert.True(tool.ExitCode == 0, string.Concat(said));
@@ -46,7 +49,8 @@ public sealed partial class PrometheusTests : IAsyncDisposable
         _cluster.Nodes.AddRange(_cluster.Add("node1", "--Metrics:SecretFile", _cluster.Folder.At("token")), _cluster.Add("node2"));
         await _cluster.StartAsync();
         Assert.Equal(HttpStatusCode.NotFound, await ScrapeAsync(_cluster[1], Token));
-        foreach (var wrong in (string?[])[null, SampleCluster.Secret.Replace(' ', '-')]) Assert.Equal(HttpStatusCode.Unauthorized, await ScrapeAsync(_cluster[0], wrong));
+        foreach (var wrong in (string?[])[null, SampleCluster.Secret.Replace(' ', '-')])
+            Assert.Equal(HttpStatusCode.Unauthorized, await ScrapeAsync(_cluster[0], wrong));
         Assert.Equal(HttpStatusCode.OK, await ScrapeAsync(_cluster[0], Token));
 
         await using var prometheus = StartPrometheus();
@@ -72,7 +76,9 @@ public sealed partial class PrometheusTests : IAsyncDisposable
     private async Task ShowsUsageAsync()
     {
         var usage = new Uri(_cluster[1].Clients, "/cluster/api/usage?user=operator");
-        await Await.UntilAsync("a client on node1", Limit, async () => (int?)(await ReadAsync(usage))["usage"]![0]!["connections"] == 1, () => _http.GetStringAsync(usage));
+        await Await.UntilAsync(
+            "a client on node1", Limit,
+            async () => (int?)(await ReadAsync(usage))["usage"]![0]!["connections"] == 1, () => _http.GetStringAsync(usage));
         var now = await ReadAsync(usage);
         Assert.All(["uptimeSeconds", "memoryMb", "freeDiskMb"], figure => Assert.True((long)now["usage"]![0]![figure]! > 0, figure));
         Assert.EndsWith("backups", (string)now["backup"]![0]!["folder"]!, StringComparison.Ordinal);
@@ -93,13 +99,17 @@ public sealed partial class PrometheusTests : IAsyncDisposable
             """);
         return NodeProcess.Start(
             "prometheus",
-            [$"--config.file={_cluster.Folder.At("prometheus.yml")}", $"--storage.tsdb.path={_cluster.Folder.At("tsdb")}", $"--web.listen-address=127.0.0.1:{_port}"],
+            [
+                $"--config.file={_cluster.Folder.At("prometheus.yml")}", $"--storage.tsdb.path={_cluster.Folder.At("tsdb")}",
+                $"--web.listen-address=127.0.0.1:{_port}",
+            ],
             _cluster.Folder.At("prometheus.log"));
     }
 
     private Task<TimeSpan> HasAsync(string query) => Await.UntilAsync(
         query, Limit, async () => (await QueryAsync(query)).Count > 0,
-        async () => string.Join(' ', (await QueryAsync("""{__name__=~"actorcluster.*|up"}""")).Select(one => one!["metric"]!["__name__"]).DistinctBy(name => $"{name}")));
+        async () => string.Join(' ', (await QueryAsync("""{__name__=~"actorcluster.*|up"}"""))
+            .Select(one => one!["metric"]!["__name__"]).DistinctBy(name => $"{name}")));
 
     private async Task<JsonArray> QueryAsync(string query)
     {

@@ -3,36 +3,27 @@ using ActorCluster.Persistence;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>
-/// Gathers the calls that come while the thread pool is busy: those to one room become one message, and those to one node one mail. Waits for no
-/// clock; thread-safe.
-/// </summary>
+/// <summary>Gathers calls: those to one room become one message, and those to one node one mail. Thread-safe.</summary>
 /// <remarks><see cref="CallTable"/> bounds it.</remarks>
 /// <param name="toRegion">Takes what goes through this node's shard regions.</param>
 /// <param name="toNode">Takes what goes straight to another node.</param>
-internal sealed class CallOutbox(Action<IRoomMessage> toRegion, Action<MailPeer, RoomMail> toNode) : IThreadPoolWorkItem
+internal sealed class CallOutbox(Action<IRoomMessage> toRegion, Action<MailPeer, RoomMail> toNode) : Gatherer
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<MailPeer, List<IWire>> _mail = [];
     private Dictionary<(string Room, MailPeer? Home), List<IRoomMessage>> _waiting = [];
     private Dictionary<(string Room, MailPeer? Home), List<IRoomMessage>> _leaving = [];
-    private bool _isQueued;
 
     /// <summary>Questions go this way too, or they would overtake the call before them.</summary>
     /// <param name="call">What is sent.</param>
     /// <param name="home">The room's node; null to let the region find it.</param>
     public void Add(IRoomMessage call, MailPeer? home = null)
     {
-        lock (_lock)
-        {
-            (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, (call.Room, home), out _) ??= []).Add(call);
-            if (_isQueued) return;
-            _isQueued = true;
-        }
-        ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false); // Behind all who may bring more.
+        lock (_lock) (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, (call.Room, home), out _) ??= []).Add(call);
+        Gathered();
     }
 
-    void IThreadPoolWorkItem.Execute()
+    protected override void SendGathered()
     {
         lock (_lock) (_waiting, _leaving) = (_leaving, _waiting);
         foreach (var ((_, home), calls) in _leaving)
@@ -47,12 +38,6 @@ internal sealed class CallOutbox(Action<IRoomMessage> toRegion, Action<MailPeer,
             foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf)) toNode(home, new RoomMail(0, some));
         _leaving.Clear();
         _mail.Clear();
-        lock (_lock)
-        {
-            _isQueued = _waiting.Count > 0;
-            if (!_isQueued) return;
-        }
-        ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
     private static List<IRoomMessage> Bundled(List<IRoomMessage> calls) =>

@@ -16,7 +16,8 @@ internal abstract partial class RoomActor
     {
         if (_changes.Count >= ChangesMax)
         {
-            Answer(asker, new RoomAnswer(change.Number, null, null, new RoomFailure(HostFailure.Busy, $"{Called} has {ChangesMax} changes of messages to make. Repeat it later.")));
+            var busy = new RoomFailure(HostFailure.Busy, $"{Called} has {ChangesMax} changes of messages to make. Repeat it later.");
+            Answer(asker, new RoomAnswer(change.Number, null, null, busy));
             return;
         }
         _changes.Enqueue((change, asker));

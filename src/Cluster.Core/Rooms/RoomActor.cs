@@ -145,7 +145,8 @@ internal abstract partial class RoomActor : UntypedActor
     private RoomFailure? Hindrance =>
         _leaving is not null ? _leaving
         : _journal.IsAway() ? new RoomFailure(HostFailure.StoreUnavailable, "The database is unavailable.")
-        : _pending.Count + _unsure.Count + _comparing.Count >= PendingMax ? new RoomFailure(HostFailure.Busy, $"{Called} has {PendingMax} unanswered calls. Repeat it later.")
+        : _pending.Count + _unsure.Count + _comparing.Count >= PendingMax
+            ? new RoomFailure(HostFailure.Busy, $"{Called} has {PendingMax} unanswered calls. Repeat it later.")
         : null;
 
     private RoomFailure Moved => new(HostFailure.Unavailable, $"{Called} is moving.");
@@ -207,7 +208,8 @@ internal abstract partial class RoomActor : UntypedActor
         else if (read.Seq < read.Snapshot)
         {
             // The next life would read the same snapshot: to say so ends the matter, to begin anew would never.
-            Leave(new RoomFailure(HostFailure.Faulted, $"{Called} has a snapshot of event {read.Snapshot}, but its journal ends at {read.Seq}: the database has lost events."));
+            Leave(new RoomFailure(
+                HostFailure.Faulted, $"{Called} has a snapshot of event {read.Snapshot}, but its journal ends at {read.Seq}: the database has lost events."));
             Context.GetLogger().Error("{0}", _leaving!.Text);
             return;
         }

@@ -4,8 +4,8 @@ using Akka.Actor;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Gathers what the rooms of this node send while the thread pool is busy, as one mail for each node. Waits for no clock; thread-safe.</summary>
-internal sealed class RoomPost : IThreadPoolWorkItem
+/// <summary>Gathers what the rooms of this node send, as one mail for each node. Thread-safe.</summary>
+internal sealed class RoomPost : Gatherer
 {
     private readonly Lock _lock = new();
     private readonly ConcurrentDictionary<IActorRef, MailPeer> _peers = new();
@@ -13,7 +13,6 @@ internal sealed class RoomPost : IThreadPoolWorkItem
     private readonly List<MailPeer> _due = [];
     private Action<MailPeer, IReadOnlyList<IWire>> _readOwn = static (_, _) => { };
     private volatile IActorRef? _self;
-    private bool _isQueued;
 
     /// <summary>Takes this node's mail; null until it serves.</summary>
     public IActorRef? Self => _self;
@@ -52,13 +51,11 @@ internal sealed class RoomPost : IThreadPoolWorkItem
             if (peer.Waiting is null) _due.Add(peer);
             peer.Waiting ??= [];
             if (item is not null) peer.Waiting.Add(item);
-            if (_isQueued) return;
-            _isQueued = true;
         }
-        ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false); // Behind the other rooms of the same commit.
+        Gathered();
     }
 
-    void IThreadPoolWorkItem.Execute()
+    protected override void SendGathered()
     {
         lock (_lock)
         {
@@ -71,12 +68,6 @@ internal sealed class RoomPost : IThreadPoolWorkItem
         }
         foreach (var (peer, items) in _leaving) Deliver(peer, items);
         _leaving.Clear();
-        lock (_lock)
-        {
-            _isQueued = _due.Count > 0;
-            if (!_isQueued) return;
-        }
-        ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
     private void Deliver(MailPeer peer, List<IWire> items)

@@ -80,10 +80,12 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
 
     /// <summary>To be called four times a second: renews the subscription every 2 s, since a room forgets who is silent, and asks sooner while it is unanswered.</summary>
     /// <param name="oldestUnixMs">Older items have expired.</param>
-    public void Tick(long oldestUnixMs)
+    /// <param name="rooms">How many rooms this node follows.</param>
+    public void Tick(long oldestUnixMs, int rooms)
     {
         lock (_lock)
         {
+            _stream.Shrink(rooms);
             if (_stream.Expire(oldestUnixMs)) _frame = null;
         }
 

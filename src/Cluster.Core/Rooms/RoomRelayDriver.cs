@@ -89,7 +89,8 @@ internal sealed class RoomRelayDriver : IDisposable
     private void Tick()
     {
         var oldest = _host.OldestUnixMs;
-        foreach (var (_, relay) in _rooms) relay.Tick(oldest);
+        var rooms = _rooms.Count;
+        foreach (var (_, relay) in _rooms) relay.Tick(oldest, rooms);
     }
 
     private void OutdateAll()

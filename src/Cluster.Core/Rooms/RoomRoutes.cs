@@ -76,7 +76,8 @@ internal sealed class RoomRoutes(CallOutbox outbox, Func<string, string?> shardO
         }
     }
 
-    /// <summary>A room has answered from a node; null if not by mail. If its shard has moved, the question follows the calls that are being forwarded.</summary>
+    /// <summary>A room has answered from a node; null if not by mail.</summary>
+    /// <remarks>If its shard has moved, the question follows the calls that are being forwarded.</remarks>
     public void Heard(string room, MailPeer? from, long nowMs)
     {
         lock (_lock)

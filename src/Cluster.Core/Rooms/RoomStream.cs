@@ -8,9 +8,12 @@ namespace ActorCluster.Rooms;
 internal sealed class RoomStream
 {
     private const int WindowMax = 1024;
+    private const int WindowMin = 32;
+    private const int ItemsOfAllRooms = 64 * WindowMax;
 
     private readonly List<RoomItem> _window = [];
     private long _head;
+    private long _lastAtShrink;
 
     /// <summary>Sequence of the newest item, or of where the stream began.</summary>
     public long Last { get; private set; }
@@ -66,6 +69,17 @@ internal sealed class RoomStream
         var kept = _window.FindIndex(item => item.AtUnixMs >= oldestUnixMs);
         _window.RemoveRange(0, kept < 0 ? _window.Count : kept);
         return true;
+    }
+
+    /// <summary>Cuts the window to its share of a node's memory. What has come since the last call stays, because readers may be about to ask for it.</summary>
+    /// <param name="rooms">How many rooms the node follows.</param>
+    public void Shrink(int rooms)
+    {
+        var kept = Math.Max(Math.Clamp(ItemsOfAllRooms / Math.Max(1, rooms), WindowMin, WindowMax), Last - _lastAtShrink);
+        _lastAtShrink = Last;
+        if (_window.Count <= kept) return;
+        _window.RemoveRange(0, _window.Count - (int)kept);
+        if (_window.Capacity > 4 * kept) _window.TrimExcess();
     }
 
     /// <summary>A page as of a head that the owner named; false when some of it must be read from the journal.</summary>

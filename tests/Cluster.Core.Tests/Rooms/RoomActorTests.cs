@@ -195,7 +195,9 @@ public sealed class RoomActorTests : TestKit
         var next = Start();
         await WatchAsync(next);
         next.Tell(new RoomQuestion("raku", 1, "u1"), TestActor);
-        Assert.Equal("Room raku has a snapshot of event 16, but its journal ends at 10: the database has lost events.", (await AnswersAsync(1))[0].Failure?.Text);
+        Assert.Equal(
+            "Room raku has a snapshot of event 16, but its journal ends at 10: the database has lost events.",
+            (await AnswersAsync(1))[0].Failure?.Text);
         await ExpectTerminatedAsync(next);
     }
 
@@ -295,7 +297,9 @@ public sealed class RoomActorTests : TestKit
         .And(WireSerializer.Setup(RoomWire.Types));
 
     private IActorRef Start(string? name = null) =>
-        Sys.ActorOf(ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(_journal, new RoomRetention(TimeSpan.Zero, 0))), name is null ? null : $"{name}-{++_number}");
+        Sys.ActorOf(
+            ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(_journal, new RoomRetention(TimeSpan.Zero, 0))),
+            name is null ? null : $"{name}-{++_number}");
 
     private async Task StopAsync(IActorRef room)
     {

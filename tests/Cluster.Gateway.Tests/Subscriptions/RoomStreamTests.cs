@@ -25,6 +25,24 @@ public class RoomStreamTests
         Assert.Equal([11, 12], Read(stream, 10));
     }
 
+    [Theory]
+    [InlineData(1, 1_000)]
+    [InlineData(256, 256)]
+    [InlineData(100_000, 32)]
+    public void A_node_with_many_rooms_keeps_fewer_items_of_each_once_readers_have_had_their_turn(int rooms, int kept)
+    {
+        var stream = new RoomStream();
+        stream.Following(0, 3);
+        stream.News(Items(1, 1_000));
+
+        stream.Shrink(rooms);
+        Assert.Equal(0, stream.Before);
+
+        stream.Shrink(rooms);
+        Assert.Equal(1_000 - kept, stream.Before);
+        Assert.Equal([999, 1_000], Read(stream, 998));
+    }
+
     [Fact]
     public void A_push_with_a_gap_before_it_is_read_from_the_journal()
     {
