@@ -53,10 +53,19 @@ internal sealed class Audience : IDisposable
     /// <summary>So many deliveries a second, whether the servers keep up or not.</summary>
     public Task<Turn> PaceAsync(double deliveries, double seconds, int[] servers) => MeasureAsync(servers, () => Task.Factory.StartNew(() =>
     {
-        // Timers are too coarse: they would send in bursts.
-        for (var (started, said) = (Stopwatch.GetTimestamp(), 0); Stopwatch.GetElapsedTime(started).TotalSeconds is var passed && passed < seconds; Thread.Sleep(1))
-            for (; said < passed * deliveries / Members; said++)
-                _members[Interlocked.Read(ref _said) % _members.Length].SayAsync(due: started + (long)(said * Members / deliveries * Stopwatch.Frequency)).AsTask().Wait();
+        var started = Stopwatch.GetTimestamp();
+        // The clock is read for each message: a sender that has fallen behind must still end on time.
+        for (var said = 0; Stopwatch.GetElapsedTime(started).TotalSeconds is var passed && passed < seconds;)
+        {
+            var due = said * (double)Members / deliveries;
+            if (due > passed)
+            {
+                Thread.Sleep(1); // Timers are too coarse: they would send in bursts.
+                continue;
+            }
+            _members[Interlocked.Read(ref _said) % _members.Length].SayAsync(started + (long)(due * Stopwatch.Frequency)).AsTask().Wait();
+            said++;
+        }
     }, TaskCreationOptions.LongRunning));
 
     public void Dispose()

@@ -32,6 +32,7 @@ internal static class Overloads
         var loading = crowd.PaceAsync(2 * carried, options.Seconds, []);
         while (await Task.WhenAny(loading, Task.Delay(500)).ConfigureAwait(false) != loading) memory.Add(Megabytes());
         var load = await loading.ConfigureAwait(false);
+        var drained = Stopwatch.GetElapsedTime(began).TotalSeconds - options.Seconds;
         var looks = 0;
         while (!IsUsual(await crowd.PaceAsync(Shape.Small.LightLoad, LookSeconds, []).ConfigureAwait(false)) && ++looks < LooksMax) { }
         var recovered = Stopwatch.GetElapsedTime(began).TotalSeconds - options.Seconds - LookSeconds;
@@ -44,6 +45,7 @@ internal static class Overloads
             More = new Dictionary<string, double>
             {
                 ["recovered"] = looks < LooksMax ? 1 : 0,
+                ["drained_ms"] = 1_000 * drained,
                 ["carried"] = carried / Shape.Small.Members,
                 ["offered"] = load.Said / options.Seconds,
                 ["delivered"] = load.Window.Rate / Shape.Small.Members,
@@ -62,7 +64,13 @@ internal static class Overloads
             },
         };
 
-        bool IsUsual(Audience.Turn turn) => turn.KeptUp && turn.P50Us <= 2 * usual.P50Us && turn.P99Us <= Math.Max(3 * usual.P99Us, 50_000);
+        bool IsUsual(Audience.Turn turn)
+        {
+            if (!options.Json) Console.Error.WriteLine($"after the load: {Told(turn)}; before: {Told(usual)}");
+            return turn.KeptUp && turn.P50Us <= 2 * usual.P50Us && turn.P99Us <= Math.Max(3 * usual.P99Us, 50_000);
+        }
+
+        static string Told(Audience.Turn turn) => $"p50 {turn.P50Us / 1000:0.0} ms, p99 {turn.P99Us / 1000:0.0} ms";
 
         double Megabytes() => all.Max(node => Scale.Megabytes(nodes.ProcessOf(node)));
     }

@@ -67,8 +67,8 @@ public sealed class RoomMailTests : TestKit, INodeView
         // The room is on this node now.
         while (await ReceiveOneAsync(Soon) is var next && next is RoomLocate or RoomCall && !reply.IsCompleted)
         {
-            var reply = new RoomReply(RoomRefusal.None, 5, 1);
-            LastSender.Tell(next is RoomCall call ? new RoomAnswers([new(call.Number, reply)]) : new RoomHere("raku"), LastSender);
+            var said = new RoomReply(RoomRefusal.None, 5, 1);
+            LastSender.Tell(next is RoomCall call ? new RoomAnswers([new(call.Number, said)]) : new RoomHere("raku"), LastSender);
             if (next is RoomCall) break;
         }
         Assert.Equal(5, (await reply.WaitAsync(Soon)).Seq);
