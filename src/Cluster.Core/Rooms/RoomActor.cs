@@ -173,7 +173,7 @@ internal abstract partial class RoomActor : UntypedActor
             else foreach (var each in turn.Several) Write(each, now);
         }
         else if (turn.IsSure) AnswerOnceWritten(pending);
-        else AnswerOnceSure(pending);
+        else AnswerOnceSure(turn.Failure?.Kind == HostFailure.OutOfOrder ? pending with { Early = call } : pending);
     }
 
     /// <summary>Answers once all that was decided before is written.</summary>
@@ -221,11 +221,16 @@ internal abstract partial class RoomActor : UntypedActor
         else
         {
             // An event that is being written here may as well be another owner's: then the write fails, and nobody is answered.
-            foreach (var pending in _comparing) AnswerOnceWritten(pending with { Seq = Math.Max(pending.Seq, read.Seq) });
+            foreach (var pending in _comparing) AnswerOnceWritten(pending with { Seq = Math.Max(pending.Seq, read.Seq), Answer = Current(pending) });
         }
         _comparing.Clear();
         if (_unsure.Count > 0) AskHighest();
     }
+
+    /// <summary>A caller gives up a call that is out of order if the one before it has its answer, so that must still be true when it is said.</summary>
+    private RoomAnswer Current(PendingReply pending) => pending.Early is { } call && !_memory.IsEarly(call.Id, call.After)
+        ? pending.Answer with { Failure = new RoomFailure(HostFailure.Unavailable, $"{Called} got the command before the one that it follows.") }
+        : pending.Answer;
 
     private void Restart() => Leave(Moved);
 
@@ -263,7 +268,7 @@ internal abstract partial class RoomActor : UntypedActor
     }
 
     /// <summary>An answer that waits for event <paramref name="Seq"/> to be written.</summary>
-    private readonly record struct PendingReply(long Seq, IActorRef Asker, RoomAnswer Answer, bool WritesText = false);
+    private readonly record struct PendingReply(long Seq, IActorRef Asker, RoomAnswer Answer, bool WritesText = false, RoomCall? Early = null);
 
     /// <summary>The journal's newest event, and this room's when the question was put.</summary>
     private sealed record Highest(long Committed, long Snapshot, long Seq, Exception? Cause) : INoSerializationVerificationNeeded, IDeadLetterSuppression;

@@ -41,6 +41,9 @@ internal sealed class RoomMemory(IRoomRules rules)
             : turn;
     }
 
+    /// <summary>Whether a command would be out of order now.</summary>
+    public bool IsEarly(CommandId id, long after) => after > 0 && !_window.HasHandled(id.Client, after);
+
     private RoomTurn Decide(RoomCommand command, CommandId id, long after, long nowUnixMs)
     {
         var isOvertaken = false;
@@ -59,7 +62,7 @@ internal sealed class RoomMemory(IRoomRules rules)
                 isOvertaken = after != IRoomHost.Unordered;
                 break;
         }
-        if (after > 0 && !_window.HasHandled(id.Client, after))
+        if (IsEarly(id, after))
             return new RoomTurn(null, null, new RoomFailure(HostFailure.OutOfOrder, $"The room has not handled command {after}, which comes before {id.Sequence}. Repeat both in order."));
         var decision = command is FilteredCommand ? RoomRefusal.Filtered : _room.Decide(command, nowUnixMs);
         if (decision.Event is not { } happened)

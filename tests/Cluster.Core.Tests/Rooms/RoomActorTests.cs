@@ -67,6 +67,18 @@ public sealed class RoomActorTests : TestKit
     }
 
     [Fact]
+    public async Task A_command_that_came_early_is_not_told_so_once_the_one_before_it_is_handled()
+    {
+        var room = Start();
+        await AskAsync(room, 1, new JoinCommand("ann"));
+        RoomCall Say(long sequence) => new("raku", sequence, new SayCommand("ann", "hi"), new CommandId(new ClientId(7), sequence), sequence - 1);
+        room.Tell(new RoomCallBundle([Say(3), Say(2), Say(5)]), TestActor);
+
+        var failures = (await AnswersAsync(3)).OrderBy(answer => answer.Number).Select(answer => answer.Failure?.Kind);
+        Assert.Equal([null, HostFailure.Unavailable, HostFailure.OutOfOrder], failures);
+    }
+
+    [Fact]
     public async Task While_the_store_is_away_a_room_refuses_and_stays()
     {
         var room = Start();
