@@ -1,5 +1,5 @@
 using ActorCluster.Media.Tests;
-using Xunit.Runner.InProc.SystemConsole;
+using ActorCluster.Tests.Shared;
 
 // The tests, and beside them what they start, which can be started by hand too. "pages", "browsers" and "simulcast" print figures.
 // "call docs/images" photographs the conference for the docs; "chat" and "centre" do so with their pages.
@@ -17,5 +17,5 @@ return args switch
     ["centre", .. var folder] => await CentrePages.RunAsync(folder.FirstOrDefault()),
     ["sign-in"] => await SignInPages.RunAsync(),
     ["node", var data] => await LonelyNode.RunAsync(data),
-    _ => await ConsoleRunner.Run(args),
+    _ => await TestRunner.RunAsync(args),
 };

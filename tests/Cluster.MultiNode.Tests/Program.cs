@@ -1,6 +1,6 @@
 using ActorCluster.MultiNode.Tests.Nemesis;
 using ActorCluster.MultiNode.Tests.Nodes;
-using Xunit.Runner.InProc.SystemConsole;
+using ActorCluster.Tests.Shared;
 
 // The tests, and beside them what they start: the nemesis, as anybody runs it, and servers of their own.
 return args switch
@@ -10,5 +10,5 @@ return args switch
     _ when args.Contains($"{HubServer.Flag}=true") => await HubServer.RunAsync(args),
     _ when args.Any(arg => arg.StartsWith($"--{StockServer.Downing}=", StringComparison.Ordinal)) => await StockServer.RunAsync(args),
     ["--urls", ..] => await LossyServer.RunAsync(args),
-    _ => await ConsoleRunner.Run(args),
+    _ => await TestRunner.RunAsync(args),
 };

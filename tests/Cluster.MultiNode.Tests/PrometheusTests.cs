@@ -11,7 +11,7 @@ namespace ActorCluster.MultiNode.Tests;
 
 /// <summary>The sample's <c>/metrics</c> and the shipped alert rules, with Prometheus itself.</summary>
 [Collection(nameof(NodeProcesses))]
-[Trait("Needs", "program")]
+[Trait(Needs.Name, Needs.Program)]
 public sealed partial class PrometheusTests : IAsyncDisposable
 {
     private const string Token = "the-token-of-prometheus";
