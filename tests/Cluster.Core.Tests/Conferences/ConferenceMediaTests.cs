@@ -35,7 +35,9 @@ public sealed class ConferenceMediaTests(ITestOutputHelper output)
         Assert.Equal(["publish eve", "mute eve"], carrier.Value.Calls.TakeLast(2));
         Assert.Equal(MediaFailure.Refused, (await nodes[0].Get<IMediaCalls>().CallAsync("standup", "carl", s_publish)).Failure);
 
+        var before = (await conferences.ViewAsync("standup"))!.Seq;
         carrier.Value.Crash();
+        await PlacedAgainAsync(conferences, before);
         await DoneAsync(nodes[0], "eve", s_publish);
         await DoneAsync(nodes[1], "dan", s_subscribe);
         carrier = servers.Single(s => s.Value.Calls.LastOrDefault() == "subscribe dan");
@@ -61,6 +63,13 @@ public sealed class ConferenceMediaTests(ITestOutputHelper output)
 
     /// <summary>Asks as clients do, until there is a node for it.</summary>
     private static Task DoneAsync(TestNode node, string person, MediaRequest request) => TestNet.UntilAsync($"{person} has his {request.GetType().Name}", () => IsDone(node, person, request), Patience);
+
+    /// <summary>Waits as clients do. An earlier request would open the lost room once more, and the new placement would end it.</summary>
+    private static async Task PlacedAgainAsync(IConferences conferences, long after)
+    {
+        using var limit = new CancellationTokenSource(Patience);
+        await conferences.ListenAsync("standup", after, limit.Token).FirstAsync(entry => entry is { Kind: ConferenceEntryKind.Placed, Node.Length: > 0 });
+    }
 
     private static Task HeardAsync(FakeMediaServer server, string call) => TestNet.UntilAsync($"the server hears: {call}", () => server.Calls.Contains(call), Patience);
 }
