@@ -68,7 +68,9 @@ public sealed class ConferenceMediaTests(ITestOutputHelper output)
     private static async Task PlacedAgainAsync(IConferences conferences, long after)
     {
         using var limit = new CancellationTokenSource(Patience);
-        await conferences.ListenAsync("standup", after, limit.Token).FirstAsync(entry => entry is { Kind: ConferenceEntryKind.Placed, Node.Length: > 0 });
+        await foreach (var entry in conferences.ListenAsync("standup", after, limit.Token))
+            if (entry is { Kind: ConferenceEntryKind.Placed, Node.Length: > 0 }) return;
+        Assert.Fail("The conference was not placed again.");
     }
 
     private static Task HeardAsync(FakeMediaServer server, string call) => TestNet.UntilAsync($"the server hears: {call}", () => server.Calls.Contains(call), Patience);
