@@ -17,7 +17,7 @@ internal sealed class BackupsFeature : NodeFeature
     public BackupsFeature(NodeState node, ControllerRegistry controllers, BackupOptions options)
     {
         if (options.Folder.Length == 0) return;
-        _backups = new BackupController(node.Store, options, TimeProvider.System);
+        _backups = new BackupController(node.Store, options, node.Clock);
         controllers.Add(BackupController.Name, null, services => _backups.NewTerm(services.GetRequiredService<ILogger<BackupController>>()));
     }
 

@@ -25,7 +25,6 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
     private readonly INodeView _node;
     private readonly RoomSettings _settings;
     private readonly RoomJournal _journal;
-    private readonly TimeProvider _time;
     private readonly CallTable _calls;
     private readonly RoomPost _post = new();
     private readonly LoadLimit _load = new();
@@ -37,17 +36,22 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
     private readonly Lock _reconnecting = new();
     private volatile Life? _life;
 
-    public ChatHost(INodeView node, RoomSettings settings, RoomJournal journal, TimeProvider? time = null)
+    public ChatHost(INodeView node, RoomSettings settings, RoomJournal journal, TimeProvider? roomClock = null)
     {
-        (_node, _settings, _journal, _time) = (node, settings, journal, time ?? TimeProvider.System);
+        (_node, _settings, _journal) = (node, settings, journal);
         _calls = new CallTable(settings.CallsPerRoomMax, settings.CallsMax);
         var outbox = new CallOutbox(Tell, (home, mail) => home.Actor.Tell(mail, _post.Self));
         _routes = new RoomRoutes(outbox, static room => ConferenceKey.Is(room) ? null : ChatRoomRegion.ShardOf(room));
         _subscriptions = new RoomSubscriptions(_routes, settings.PassivateAfter);
         _routes.Ahead = room => _subscriptions.TakeDue(room, NowMs);
-        Owners = new RoomOwnerSetup(journal, new RoomRetention(settings.JournalAge, settings.JournalRows)) { Notice = Notice, Post = _post };
+        Owners = new RoomOwnerSetup(journal, new RoomRetention(settings.JournalAge, settings.JournalRows))
+        {
+            Notice = Notice,
+            Post = _post,
+            Time = roomClock ?? TimeProvider.System,
+        };
         Search = new MessageSearch(journal);
-        _clock = _time.CreateTimer(_ => SendAgain(), null, Tick, Tick);
+        _clock = TimeProvider.System.CreateTimer(_ => SendAgain(), null, Tick, Tick);
     }
 
     public IReadOnlyDictionary<string, string> FormerNames { get; set; } = FrozenDictionary<string, string>.Empty;
@@ -68,7 +72,7 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
 
     public ImmutableArray<ChatNode> Nodes => _node.Nodes;
 
-    private long NowMs => (long)_time.GetElapsedTime(0).TotalMilliseconds;
+    private static long NowMs => (long)TimeProvider.System.GetElapsedTime(0).TotalMilliseconds;
 
     /// <summary>The node is in.</summary>
     /// <param name="system">Its system.</param>

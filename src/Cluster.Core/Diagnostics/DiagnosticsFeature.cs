@@ -32,6 +32,7 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
         ImmutableArray<string> ours = [.. regions.Select(region => region.Plan?.Name).OfType<string>()];
         _diagnostics = new NodeDiagnostics(context.System, life, node.Store, ours, context.Warnings, context.Log)
         {
+            Clock = node.Clock,
             Logged = context.Doubts,
             OnlyReports = !node.OwnsCluster,
         };

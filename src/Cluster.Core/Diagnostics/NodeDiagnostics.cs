@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics;
 using ActorCluster.Common;
 using ActorCluster.Diagnosis;
 using ActorCluster.Membership;
@@ -33,6 +32,8 @@ internal sealed class NodeDiagnostics(
     private ImmutableArray<Finding> _found = [];
     private ImmutableArray<Finding> _written = [];
 
+    public required TimeProvider Clock { get; init; }
+
     /// <summary>Warnings about settings that were logged at the start.</summary>
     public IReadOnlyList<string> Logged { get; init; } = [];
 
@@ -54,7 +55,7 @@ internal sealed class NodeDiagnostics(
         await ConcludeAsync([]).ConfigureAwait(false);
         _ = Task.Run(async () =>
         {
-            while (await Task.WhenAny(life.Ended, system.WhenTerminated, Task.Delay(every)).ConfigureAwait(false) is var first && first != life.Ended && first != system.WhenTerminated)
+            while (await Task.WhenAny(life.Ended, system.WhenTerminated, Task.Delay(every, Clock)).ConfigureAwait(false) is var first && first != life.Ended && first != system.WhenTerminated)
             {
                 try { await ConcludeAsync(await OfRegionsAsync().ConfigureAwait(false)).ConfigureAwait(false); }
                 catch (Exception cause) { if (!life.Ended.IsCompleted) log.NotExamined(cause.Message); }
@@ -97,10 +98,10 @@ internal sealed class NodeDiagnostics(
         var twins = isOldest && members.Count > 1 && !OnlyReports ? await _regions.TwinsAsync(members).ConfigureAwait(false) : [];
         var forgetting = await _regions.ForgettingAsync().ConfigureAwait(false);
         var isCalm = IsCalm(members);
-        if (!isCalm) _disturbedAt = Stopwatch.GetTimestamp();
+        if (!isCalm) _disturbedAt = Clock.GetTimestamp();
 
         // After a downing, the application's resolver has coordinators wait for its removal margin.
-        var isInMargin = OnlyReports && _disturbedAt != 0 && Stopwatch.GetElapsedTime(_disturbedAt) < Cluster.Get(system).DowningProvider.DownRemovalMargin;
+        var isInMargin = OnlyReports && _disturbedAt != 0 && Clock.GetElapsedTime(_disturbedAt) < Cluster.Get(system).DowningProvider.DownRemovalMargin;
         if (!isCalm || isInMargin) (orphans, twins) = ([], []);
         _orphans = orphans.ToDictionary(type => type, type => _orphans.GetValueOrDefault(type) + 1);
         var lasting = twins.Intersect(_twins).GroupBy(t => t with { Entity = "" }).Take(Finding.ToldMax).ToList();

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Reflection;
 using ActorCluster.Backups;
 using ActorCluster.Lifecycle;
@@ -19,7 +18,7 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
 
     private static readonly TimeSpan FirstAfter = TimeSpan.FromSeconds(2);
 
-    private readonly long _began = Stopwatch.GetTimestamp();
+    private readonly long _began = node.Clock.GetTimestamp();
     private volatile LastBackup? _backup;
 
     /// <summary>With the first digits of the commit, if the build names one.</summary>
@@ -35,7 +34,7 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
     public override void Serve(NodeContext context, NodeLife life)
     {
         node.Meters.ShowGauge("disk.free", "By", "Free space on the disk of the SQLite file, or else of the data folder.", () => FreeDiskBytes());
-        node.Meters.ShowGauge("backup.age", "s", "The age of the cluster's last backup.", () => (TimeProvider.System.GetUtcNow() - _backup?.At)?.TotalSeconds);
+        node.Meters.ShowGauge("backup.age", "s", "The age of the cluster's last backup.", () => (node.Clock.GetUtcNow() - _backup?.At)?.TotalSeconds);
         context.WhileServing.Start(stop => SampleAsync(life, stop), context.Log);
     }
 
@@ -44,13 +43,13 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
         var before = Counters();
         for (var pause = FirstAfter; ; pause = Every)
         {
-            await Task.Delay(pause, stop).ConfigureAwait(false);
+            await Task.Delay(pause, node.Clock, stop).ConfigureAwait(false);
             var now = Counters();
-            var seconds = Stopwatch.GetElapsedTime(before.At, now.At).TotalSeconds;
+            var seconds = node.Clock.GetElapsedTime(before.At, now.At).TotalSeconds;
             var sample = new UsageSample(node.Name, Version)
             {
                 Life = life.Self.Id,
-                Uptime = Stopwatch.GetElapsedTime(_began),
+                Uptime = node.Clock.GetElapsedTime(_began),
                 Connections = node.Meters.Connections(),
                 MessagesPerSecond = (now.Messages - before.Messages) / seconds,
                 Latency = node.Meters.Latencies.Take(),
@@ -76,7 +75,7 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
         }
     }
 
-    private (long At, long Messages, TimeSpan Cpu) Counters() => (Stopwatch.GetTimestamp(), node.Meters.Messages, Environment.CpuUsage.TotalTime);
+    private (long At, long Messages, TimeSpan Cpu) Counters() => (node.Clock.GetTimestamp(), node.Meters.Messages, Environment.CpuUsage.TotalTime);
 
     private long? FreeDiskBytes()
     {

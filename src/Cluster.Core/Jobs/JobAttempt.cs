@@ -11,10 +11,10 @@ internal sealed class JobAttempt
 
     private readonly CancellationTokenSource _stop = new();
 
-    public JobAttempt(TakenJob job, JobOptions options, Func<JobRun, CancellationToken, Task<string>> run)
+    public JobAttempt(TakenJob job, JobOptions options, TimeProvider clock, Func<JobRun, CancellationToken, Task<string>> run)
     {
         Job = job;
-        Ended = RunAsync(options, run);
+        Ended = RunAsync(options, clock, run);
     }
 
     public TakenJob Job { get; }
@@ -32,21 +32,21 @@ internal sealed class JobAttempt
 
     public void Stop() => _ = _stop.CancelAsync(); // What it calls may take its time.
 
-    private async Task<JobEnd> RunAsync(JobOptions options, Func<JobRun, CancellationToken, Task<string>> run)
+    private async Task<JobEnd> RunAsync(JobOptions options, TimeProvider clock, Func<JobRun, CancellationToken, Task<string>> run)
     {
         using var span = Spans.OfJob("process", Job.Kind, Job.Run.Id, ActivityKind.Consumer, Job.Trace);
-        var began = Stopwatch.GetTimestamp();
+        var began = clock.GetTimestamp();
         // A thread of its own up to its first await: jobs that block the pool would stop the node's heartbeats.
         var work = Task.Factory.StartNew(() => run(Job.Run, _stop.Token), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).Unwrap();
         Work = work;
-        await Work.WaitAsync(options.Timeout, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Work.WaitAsync(options.Timeout, clock, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var (wasStopped, isLate) = (_stop.IsCancellationRequested, !work.IsCompleted);
         if (isLate)
         {
             Stop();
-            await Work.WaitAsync(Grace).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Work.WaitAsync(Grace, clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
-        Took = Stopwatch.GetElapsedTime(began);
+        Took = clock.GetElapsedTime(began);
         var cause = work.Exception?.InnerException;
         var end = work.IsCompletedSuccessfully ? JobEnd.Returned(work.Result ?? "")
             : wasStopped ? JobEnd.GivenBack

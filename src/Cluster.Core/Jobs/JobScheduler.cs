@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using ActorCluster.Events;
@@ -8,7 +7,7 @@ namespace ActorCluster.Jobs;
 
 /// <summary>The controller's part of jobs: it queues what is due by the store's clock, and lets go of old ones.</summary>
 /// <remarks>A schedule's row moves on in the transaction that queues its jobs, and only from where it was read: two controllers would do no harm.</remarks>
-internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, ScheduleOptions> schedules, Func<JobOptions> options)
+internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, ScheduleOptions> schedules, Func<JobOptions> options, TimeProvider clock)
 {
     private const int TurnMax = 2_000, TrimMax = 5_000;
 
@@ -26,17 +25,17 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
     public IEnumerable<string?> Warnings =>
     [
         Queued < options().QueueMax ? null : "The queue of jobs is full, and schedules wait. Start a node for its kinds, or: actorcluster jobs cancel --kind KIND",
-        .. _schedules.Where(s => s.Calendar.After(TimeProvider.System.GetUtcNow()) is null).Select(s => $"Cluster:Schedules:{s.Name}:Cron never comes again. Correct it, or remove it."),
+        .. _schedules.Where(s => s.Calendar.After(clock.GetUtcNow()) is null).Select(s => $"Cluster:Schedules:{s.Name}:Cron never comes again. Correct it, or remove it."),
     ];
 
     public async Task RunAsync(CancellationToken stop)
     {
-        for (var trimmedAt = Stopwatch.GetTimestamp(); ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
+        for (var trimmedAt = clock.GetTimestamp(); ; await Task.Delay(LookEvery, clock, stop).ConfigureAwait(false))
         {
             try
             {
                 if (_schedules.Count > 0) await QueueAsync().WaitAsync(stop).ConfigureAwait(false);
-                if (Stopwatch.GetElapsedTime(trimmedAt) >= TrimEvery && await TrimAsync().WaitAsync(stop).ConfigureAwait(false)) trimmedAt = Stopwatch.GetTimestamp();
+                if (clock.GetElapsedTime(trimmedAt) >= TrimEvery && await TrimAsync().WaitAsync(stop).ConfigureAwait(false)) trimmedAt = clock.GetTimestamp();
             }
             catch (StoreUnavailableException)
             {

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorCluster.Common;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -14,7 +13,9 @@ namespace ActorCluster.Jobs;
 /// <param name="controller">The life that runs the controller; 0 for none.</param>
 /// <param name="services">The program's.</param>
 /// <param name="meters">Told of each attempt.</param>
-internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnlyDictionary<string, Type> kinds, Func<long> controller, IServiceProvider services, Meters meters)
+/// <param name="clock">The node's.</param>
+internal sealed partial class JobWorker(
+    NodeLife life, StoreLine line, IReadOnlyDictionary<string, Type> kinds, Func<long> controller, IServiceProvider services, Meters meters, TimeProvider clock)
 {
     /// <summary>With so many attempts that hang, the node takes no more jobs.</summary>
     private const int HungMax = 64;
@@ -58,7 +59,7 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
             {
                 // One question is all that a node asks while there are no jobs.
                 var isIdle = _isOffered && _attempts.Count + _took.Count + _hung.Count == 0 && !await line.ReadAsync(db => Ledger(db).IsAnyOpenAsync()).ConfigureAwait(false);
-                if (!isIdle && Stopwatch.GetElapsedTime(_lookedAt) >= LookEvery) await LookAsync().ConfigureAwait(false);
+                if (!isIdle && clock.GetElapsedTime(_lookedAt) >= LookEvery) await LookAsync().ConfigureAwait(false);
                 pause = !isIdle && await TurnAsync(Wanted()).ConfigureAwait(false) ? SoonAfterWork : pause * 2 < LookEvery ? pause * 2 : LookEvery;
             }
             catch (StoreUnavailableException)
@@ -109,7 +110,7 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
         _took.Clear();
         _kinds = await line.ReadAsync(db => new JobKindTable(line.Store, db).ReadAsync(life.Roster)).ConfigureAwait(false);
         var held = await line.ReadAsync(db => Ledger(db).HeldAsync()).ConfigureAwait(false);
-        (_onController, _lookedAt) = (held.Count(job => job.Life == lead), Stopwatch.GetTimestamp());
+        (_onController, _lookedAt) = (held.Count(job => job.Life == lead), clock.GetTimestamp());
         _hung.RemoveAll(work => work.IsCompleted);
 
         var unknown = held.Where(job => job.Life == self).ToDictionary(job => (job.Id, job.Attempt));
@@ -130,7 +131,7 @@ internal sealed partial class JobWorker(NodeLife life, StoreLine line, IReadOnly
 
     private void Begin(TakenJob job)
     {
-        var attempt = new JobAttempt(job, life.Roster.Live.Options.Jobs, async (run, stop) =>
+        var attempt = new JobAttempt(job, life.Roster.Live.Options.Jobs, clock, async (run, stop) =>
         {
             await using var scope = services.CreateAsyncScope();
             var registered = scope.ServiceProvider.GetService(kinds[job.Kind]);

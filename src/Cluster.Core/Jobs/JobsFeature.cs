@@ -47,14 +47,14 @@ internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers
     {
         node.Meters.Show("jobs.queued", "job", "Jobs that wait; reported by the controller's node.", () => _scheduler?.Queued ?? 0);
         if (Kinds.Count == 0) return;
-        _worker = new JobWorker(life, _line, Kinds, () => controllers.NodeControllerLife, context.Services, node.Meters);
+        _worker = new JobWorker(life, _line, Kinds, () => controllers.NodeControllerLife, context.Services, node.Meters, node.Clock);
         context.WhileServing.Start(_worker.RunAsync, context.Log);
     }
 
     /// <summary>The node controller's work for one term.</summary>
     public async Task RunSchedulesAsync(CancellationToken stop)
     {
-        var scheduler = _scheduler = new JobScheduler(_line, schedules, () => node.Roster.Live.Options.Jobs);
+        var scheduler = _scheduler = new JobScheduler(_line, schedules, () => node.Roster.Live.Options.Jobs, node.Clock);
         try
         {
             await Task.Run(() => scheduler.RunAsync(stop), stop).WaitAsync(stop).ConfigureAwait(false);

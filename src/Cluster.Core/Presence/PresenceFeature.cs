@@ -22,5 +22,5 @@ internal sealed class PresenceFeature(NodeState node, IPresenceHost host) : Regi
         : await HostException.ProbeAsync(host.PresenceOfAsync([Node.Name])).ConfigureAwait(false);
 
     protected override Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan) =>
-        PresenceRegion.StartAsync(context.System, plan, new PresenceStore(Node.Store), ShardRegions.NewPlacement(Node), Node.IsParticipant);
+        PresenceRegion.StartAsync(context.System, plan, new PresenceStore(Node.Store), Node.Clock, ShardRegions.NewPlacement(Node), Node.IsParticipant);
 }

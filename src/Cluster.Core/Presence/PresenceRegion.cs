@@ -25,11 +25,12 @@ internal static class PresenceRegion
 
     /// <summary>Starts this node's region, or its proxy where the node has not the role. Call it once the node is a member.</summary>
     public static Task<IActorRef> StartAsync(
-        ActorSystem system, RegionPlan plan, PresenceStore store, IShardAllocationStrategy? placement = null, Func<Member, bool>? mayHoldUsers = null) =>
+        ActorSystem system, RegionPlan plan, PresenceStore store, TimeProvider clock, IShardAllocationStrategy? placement = null,
+        Func<Member, bool>? mayHoldUsers = null) =>
         ShardRegions.StartAsync(
             system,
             plan,
-            bucket => Props.Create<PresenceBucket>(bucket, store, TimeProvider.System, mayHoldUsers ?? (static _ => true)),
+            bucket => Props.Create<PresenceBucket>(bucket, store, clock, mayHoldUsers ?? (static _ => true)),
             HashCodeMessageExtractor.Create(Shards, message => (message as IPresenceMessage)?.Bucket),
             PassivateAfter,
             StopBucket.Instance,

@@ -23,9 +23,11 @@ internal sealed class RoomJournal : IDisposable
 
     /// <param name="store">Where they are.</param>
     /// <param name="age">No read returns older events; zero for any age.</param>
-    public RoomJournal(StoreAddress store, TimeSpan age = default)
+    /// <param name="clock">Tells the age; the system's by default.</param>
+    public RoomJournal(StoreAddress store, TimeSpan age = default, TimeProvider? clock = null)
     {
-        OldestTicks = () => age > TimeSpan.Zero ? (TimeProvider.System.GetUtcNow() - age).UtcTicks : 0;
+        clock ??= TimeProvider.System;
+        OldestTicks = () => age > TimeSpan.Zero ? (clock.GetUtcNow() - age).UtcTicks : 0;
         Store = store;
         Health = store.Health;
         Snapshots = new SnapshotRows(store);

@@ -14,6 +14,9 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
         new("files", 1, FileStore.Statements),
     ];
 
+    /// <summary>From a node's start until it looks for expired events, and from a room's snapshot until its events are deleted.</summary>
+    private static readonly TimeSpan s_soon = TimeSpan.FromSeconds(15);
+
     public RoomJournal Journal => rooms.Journal;
 
     public override IReadOnlyList<Migration> Migrations => Tables;
@@ -33,12 +36,11 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
     /// <summary>Applies <c>Retention:JournalAge</c> to the kinds that this node hosts. Together the members make about one pass an hour.</summary>
     private async Task ExpireAsync(NodeContext context, CancellationToken stop)
     {
-        var soon = node.Times.ExpiresAfter;
-        var expiry = new RoomExpiry(writer.EndingWith(context.System), rooms.Settings.JournalAge, soon, TimeProvider.System);
-        for (var pause = soon; ;)
+        var expiry = new RoomExpiry(writer.EndingWith(context.System), rooms.Settings.JournalAge, s_soon, node.Clock);
+        for (var pause = s_soon; ;)
         {
-            await Task.Delay(pause, stop).ConfigureAwait(false);
-            pause = soon;
+            await Task.Delay(pause, node.Clock, stop).ConfigureAwait(false);
+            pause = s_soon;
             if (Journal.IsAway()) continue;
             try
             {

@@ -45,9 +45,9 @@ internal static class CoreFeatures
         node.Add(new HooksFeature(state, node.Controllers, options.Hooks, options.Checkers, jobs));
         node.Add(jobs);
 
-        var roomJournal = new RoomJournal(state.Store, options.Retention.JournalAge);
+        var roomJournal = new RoomJournal(state.Store, options.Retention.JournalAge, state.Clock);
         var limits = RoomSettingsOf(options);
-        var host = new ChatHost(state, limits, roomJournal) { Meters = state.Meters };
+        var host = new ChatHost(state, limits, roomJournal, state.Clock) { Meters = state.Meters };
         var rooms = new RoomServices(limits, host, host.Owners);
         var chat = new ChatFeature(state, rooms);
         var presence = new PresenceFeature(state, host);

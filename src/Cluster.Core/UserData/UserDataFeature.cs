@@ -42,7 +42,7 @@ internal sealed class UserDataFeature(NodeState node, ChatHost host, RoomJournal
     {
         while (true)
         {
-            await Task.Delay(s_lookEvery, stop).ConfigureAwait(false);
+            await Task.Delay(s_lookEvery, node.Clock, stop).ConfigureAwait(false);
             if (journal.IsAway() || Chosen != node.Name) continue;
             try
             {

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Membership;
@@ -31,7 +30,7 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
     /// <summary>Nothing of it runs here.</summary>
     public bool IsIdle => _work is null;
 
-    private static TimeSpan Now => Stopwatch.GetElapsedTime(0);
+    private TimeSpan Now => times.Clock.GetElapsedTime(0);
 
     /// <summary>One step; true if the next should follow at once.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer. The next look at the row tells what came of it.</exception>
@@ -44,7 +43,7 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
         var sight = _memory.Sight(self.Id, mayHost, Own(now), now) with
         {
             WaitsForItsNode = Plan.WaitsForItsNode(row, roster),
-            GivesBack = roster.Live.Options.Failover.GivesBackAt(TimeOnly.FromTimeSpan(TimeProvider.System.GetLocalNow().TimeOfDay)),
+            GivesBack = roster.Live.Options.Failover.GivesBackAt(TimeOnly.FromTimeSpan(times.Clock.GetLocalNow().TimeOfDay)),
         };
         WarnWhereNobodyMay(sight);
         switch (ControllerRule.Next(sight, Plan.ModeIn(roster), times))

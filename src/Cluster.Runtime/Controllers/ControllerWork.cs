@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorCluster.Controller;
 
 namespace ActorCluster.Controllers;
@@ -11,7 +10,7 @@ internal sealed class ControllerWork
     private readonly CancellationTokenSource _stop = new();
     private readonly ControllerTimes _times;
     private readonly Action<string> _endProcess;
-    private readonly long _beganAt = Stopwatch.GetTimestamp();
+    private readonly long _beganAt;
     private long _overAt;
     private volatile bool _isLost;
 
@@ -24,6 +23,7 @@ internal sealed class ControllerWork
     public ControllerWork(string name, long token, TimeSpan asked, ControllerTimes times, Func<ControllerTerm, CancellationToken, Task> run, Action<string> endProcess)
     {
         (_times, _endProcess, Term) = (times, endProcess, new ControllerTerm(name, token, () => IsOver));
+        _beganAt = times.Clock.GetTimestamp();
         _overAt = (asked + times.LastsFor).Ticks;
         Ended = RunAsync(run);
         // A thread of its own: work that blocks the pool must not hold up what ends it.
@@ -39,9 +39,9 @@ internal sealed class ControllerWork
     public bool IsToldToStop => _stop.IsCancellationRequested;
 
     /// <summary>Since it began.</summary>
-    public TimeSpan RanFor => Stopwatch.GetElapsedTime(_beganAt);
+    public TimeSpan RanFor => _times.Clock.GetElapsedTime(_beganAt);
 
-    private TimeSpan Left => TimeSpan.FromTicks(Interlocked.Read(ref _overAt)) - Stopwatch.GetElapsedTime(0);
+    private TimeSpan Left => TimeSpan.FromTicks(Interlocked.Read(ref _overAt)) - _times.Clock.GetElapsedTime(0);
 
     private bool IsOver => _isLost || Left <= TimeSpan.Zero;
 

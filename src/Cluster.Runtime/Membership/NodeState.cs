@@ -48,6 +48,9 @@ internal sealed class NodeState : INodeView
 
     public Meters Meters { get; } = new();
 
+    /// <inheritdoc cref="Hosting.NodeOptions.Clock" />
+    public TimeProvider Clock => Options.Node.Clock;
+
     /// <summary>Can be changed until the actor system starts.</summary>
     public NodeTimes Times { get; set; }
 

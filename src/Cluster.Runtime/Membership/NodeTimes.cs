@@ -34,9 +34,6 @@ internal sealed record NodeTimes
     /// <summary>Between two rounds of the doctor.</summary>
     public TimeSpan ExaminedEvery { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>From a node's start until it looks for expired events, and from a room's snapshot until its events are deleted.</summary>
-    public TimeSpan ExpiresAfter { get; init; } = TimeSpan.FromSeconds(15);
-
     /// <summary>A cluster is made in less.</summary>
     public TimeSpan FoundingMax { get; init; } = TimeSpan.FromSeconds(15);
 

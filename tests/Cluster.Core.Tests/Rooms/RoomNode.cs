@@ -98,7 +98,8 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
         var cluster = Cluster.Get(node.System);
         await cluster.JoinAsync(Cluster.Get((other ?? node).System).SelfAddress);
         node.Rooms = await ChatRoomRegion.StartAsync(node.System, new RegionPlan(ChatRoomRegion.TypeName), settings, node.Host.Owners, placement);
-        node.Host.Start(node.System, node.Rooms, await PresenceRegion.StartAsync(node.System, new RegionPlan(PresenceRegion.TypeName), node._presence));
+        var presence = await PresenceRegion.StartAsync(node.System, new RegionPlan(PresenceRegion.TypeName), node._presence, TimeProvider.System);
+        node.Host.Start(node.System, node.Rooms, presence);
         return node;
     }
 

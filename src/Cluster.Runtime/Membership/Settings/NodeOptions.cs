@@ -28,6 +28,13 @@ public sealed class NodeOptions
     /// </summary>
     public bool DisableLan { get; set; }
 
+    /// <summary>The clock of rooms, presence, retention, diagnostics, jobs and backups, which tests replace.</summary>
+    /// <remarks>
+    /// It is never the application's <see cref="TimeProvider"/>, which may stand still. Heartbeats, leases, terms and the time limits of calls
+    /// use real time, because other processes and Akka's failure detector rely on them.
+    /// </remarks>
+    internal TimeProvider Clock { get; set; } = TimeProvider.System;
+
     /// <summary>An imported file lists <see cref="Clients"/> as an address for clients, so it is announced even if it is one of a local network.</summary>
     internal bool IsListed { get; set; }
 
