@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -102,7 +100,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     /// <param name="port">The port for its links; a free one by default.</param>
     public TestNode Start(string name, string? store = null, int? port = null)
     {
-        var node = new TestNode(this, name, store ?? Store, port ?? FreePort());
+        var node = new TestNode(this, name, store ?? Store, port ?? TestPorts.Next());
         _nodes.Enqueue(node);
         return node;
     }
@@ -138,13 +136,6 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
         try { await Task.WhenAll(_nodes.Select(n => n.CrashAsync())).ConfigureAwait(false); }
         finally { foreach (var note in _notes) output?.WriteLine(note); }
         using (var own = new SqliteConnection(StoreLocation.Of(new StoreOptions { Sqlite = Store }).ConnectionString)) SqliteConnection.ClearPool(own);
-        if (Directory.Exists(Folder)) _folder.Delete(recursive: true);
-    }
-
-    internal static int FreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
+        if (Directory.Exists(Folder)) _folder.Remove();
     }
 }

@@ -15,6 +15,7 @@ internal static class NodeScript
     /// <summary>Runs a script, asserts that every case is ok and returns the lines.</summary>
     public static async Task<string[]> RunAsync(string script, params IEnumerable<string> arguments)
     {
+        Needs.Use(Needs.Program);
         var start = new ProcessStartInfo("node") { RedirectStandardOutput = true, RedirectStandardError = true };
         start.ArgumentList.Add(Path.Combine(Repository.Root, "tests", "Cluster.Client.Tests", script));
         foreach (var argument in arguments) start.ArgumentList.Add(argument);

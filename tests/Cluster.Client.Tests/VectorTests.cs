@@ -19,6 +19,7 @@ public class VectorTests
         new VectorRun(ScriptsOf(file).Single(s => (string)s!["name"]! == name)!.AsObject()).Play();
 
     [Fact]
+    [Trait(Needs.Name, Needs.Program)]
     public async Task The_browser_clients_session_follows_every_script()
     {
         var lines = await NodeScript.RunAsync("vectors.mjs", Repository.Vectors, NodeScript.Browser("actor-cluster-session.js"));
@@ -26,16 +27,20 @@ public class VectorTests
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Program)]
     public async Task The_browser_client_does_what_its_session_decides_and_survives_its_page() =>
         Assert.NotEmpty(await NodeScript.RunAsync("browser.mjs", NodeScript.Browser("actor-cluster-client.js")));
 
     [Fact]
+    [Trait(Needs.Name, Needs.Program)]
     public async Task The_browser_client_sends_tokens_and_data() => Assert.NotEmpty(await NodeScript.RunAsync("integration.mjs"));
 
     [Fact]
+    [Trait(Needs.Name, Needs.Program)]
     public async Task The_chat_page_reads_again_after_a_rewind() => Assert.NotEmpty(await NodeScript.RunAsync("page.mjs", NodeScript.Page("chat-rooms.js")));
 
     [Fact]
+    [Trait(Needs.Name, Needs.Program)]
     public async Task The_browsers_conference_follows_its_people_and_chooses_whom_it_receives() =>
         Assert.NotEmpty(await NodeScript.RunAsync("conference.mjs", NodeScript.Browser("actor-cluster-conference.js")));
 

@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Security.Claims;
 using ActorCluster.Admin;
 using ActorCluster.Hosting;
@@ -24,10 +22,11 @@ internal sealed class RealNode : IAsyncDisposable
 
     public Uri Url => new(_app.Urls.Single());
 
-    public static async Task<RealNode> StartAsync(TempFolder folder, string name = "node1", Uri? url = null, Action<IServiceCollection>? after = null)
+    public static async Task<RealNode> StartAsync(
+        TempFolder folder, string name = "node1", Uri? url = null, Action<IServiceCollection>? after = null, TimeProvider? clock = null)
     {
         var builder = WebApplication.CreateSlimBuilder();
-        var (clients, store) = (url?.GetLeftPart(UriPartial.Authority) ?? $"http://127.0.0.1:{FreePort()}", folder.At("cluster.db"));
+        var (clients, store) = (url?.GetLeftPart(UriPartial.Authority) ?? $"http://127.0.0.1:{TestPorts.Next()}", folder.At("cluster.db"));
         builder.WebHost.UseUrls(clients);
         builder.Logging.ClearProviders();
         builder.Services.AddAuthentication("query").AddScheme<AuthenticationSchemeOptions, QuerySignIn>("query", null);
@@ -36,7 +35,8 @@ internal sealed class RealNode : IAsyncDisposable
             .WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
             {
                 (options.Secret, options.Data, options.Store.Sqlite) = ("only for tests", folder.At(name), store);
-                (options.Node.Name, options.Node.Link, options.Node.Clients) = (name, $"127.0.0.1:{FreePort()}", clients);
+                (options.Node.Name, options.Node.Clients) = (name, clients);
+                options.Node.Clock = clock ?? TimeProvider.System;
             })
             .WithPresence().WithChatRooms().WithConferences()
             .WithActors((system, registry) => registry.Register<RealNode>(system.DeadLetters)));
@@ -60,13 +60,6 @@ internal sealed class RealNode : IAsyncDisposable
         await _app.DisposeAsync();
         using var own = new SqliteConnection($"Data Source={_store}");
         SqliteConnection.ClearPool(own);
-    }
-
-    public static int FreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 
     /// <summary>Reports the expiry as the handlers of cookies and bearer tokens do.</summary>

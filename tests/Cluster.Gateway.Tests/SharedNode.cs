@@ -1,10 +1,8 @@
 using ActorCluster.Rooms;
 
-[assembly: AssemblyFixture(typeof(ActorCluster.Gateway.Tests.SharedNode))]
-
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>One node for all tests that need none of their own; each takes rooms and users of its own.</summary>
+/// <summary>One node for the tests of a class, which run in turn. So no user is in two tests at once.</summary>
 public sealed class SharedNode : IAsyncLifetime
 {
     private TestNode? _node;

@@ -18,5 +18,5 @@ internal sealed class TempFolder : IDisposable
         return command.ExecuteScalar();
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _folder.Remove();
 }

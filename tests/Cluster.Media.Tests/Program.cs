@@ -1,6 +1,8 @@
 using ActorCluster.Media.Tests;
 using ActorCluster.Tests.Shared;
 
+[assembly: Trait(Needs.Name, Needs.Program)]
+
 // The tests, and beside them what they start, which can be started by hand too. "pages", "browsers" and "simulcast" print figures.
 // "call docs/images" photographs the conference for the docs; "chat" and "centre" do so with their pages.
 return args switch

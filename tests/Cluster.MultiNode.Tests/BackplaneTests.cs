@@ -9,6 +9,7 @@ namespace ActorCluster.MultiNode.Tests;
 
 /// <summary>The SignalR backplane on three processes over PostgreSQL, with the official client.</summary>
 [Collection(nameof(NodeProcesses))]
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class BackplaneTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(60);

@@ -18,7 +18,7 @@ public sealed class BalancerTests
         await using var cluster = new SampleCluster(0);
         for (var i = 1; i <= 3; i++) cluster.Nodes.Add(cluster.Add($"node{i}", "--SignIn:Proxy:From", "127.0.0.1", "--SignIn:Proxy:Header", "X-Forwarded-User", "--SignIn:Register", "true"));
         await cluster.StartAsync();
-        var ports = FreePorts.From(8440, 2);
+        int[] ports = [TestPorts.Next(), TestPorts.Next()];
         await using Balancer haproxy = new("haproxy", ports[0], cluster), nginx = new("nginx", ports[1], cluster);
         var (ann, bob) = (await SignInAsync(haproxy, "ann"), await SignInAsync(nginx, "bob"));
 

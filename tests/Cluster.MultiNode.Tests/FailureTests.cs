@@ -7,7 +7,7 @@ namespace ActorCluster.MultiNode.Tests;
 public sealed class FailureTests(ITestOutputHelper output)
 {
     [Fact]
-    [Trait(Needs.Name, Needs.Cores)]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task Two_of_three_killed_leave_one_that_serves_all_and_all_killed_serve_again_whatever_the_order_of_their_return()
     {
         await using var cluster = new SampleCluster(3);
@@ -36,7 +36,7 @@ public sealed class FailureTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait(Needs.Name, Needs.Cores)]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task One_frozen_and_another_killed_leave_one_that_serves_all_and_the_frozen_one_begins_anew_in_its_process()
     {
         await using var cluster = new SampleCluster(3);
@@ -67,6 +67,7 @@ public sealed class FailureTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task A_node_frozen_in_the_middle_of_a_write_stops_the_others_only_until_it_is_killed()
     {
         await using var cluster = new SampleCluster(2);

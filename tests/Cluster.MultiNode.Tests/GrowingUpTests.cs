@@ -7,6 +7,7 @@ namespace ActorCluster.MultiNode.Tests;
 public sealed class GrowingUpTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task A_chat_of_one_node_gets_two_more_and_does_without_the_first()
     {
         await using var cluster = new SampleCluster(3);
@@ -33,6 +34,7 @@ public sealed class GrowingUpTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task Nodes_that_start_at_once_on_an_empty_store_are_one_cluster()
     {
         await using var cluster = new SampleCluster(4);

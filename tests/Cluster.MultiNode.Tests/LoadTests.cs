@@ -10,6 +10,7 @@ namespace ActorCluster.MultiNode.Tests;
 public sealed class LoadTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task Two_hundred_requests_that_block_their_threads_abort_and_down_nobody()
     {
         await using var cluster = new SampleCluster(0);
@@ -29,6 +30,7 @@ public sealed class LoadTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task Five_hundred_joins_at_once_stay_within_a_fifth_of_PostgreSQLs_connections_on_each_node()
     {
         var cancel = TestContext.Current.CancellationToken;

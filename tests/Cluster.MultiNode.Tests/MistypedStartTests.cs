@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorCluster.Cli;
 using ActorCluster.Client;
 using ActorCluster.MultiNode.Tests.Nodes;
@@ -17,8 +18,14 @@ public sealed class MistypedStartTests : IAsyncDisposable
     [Fact]
     public async Task Help_starts_no_node()
     {
-        var (code, said) = await Shell.TryAsync($"cd {_cluster.Folder.Path}; timeout 20 dotnet {SampleNode.Assembly} --help");
-        Assert.Equal(0, code);
+        using var help = Process.Start(
+            new ProcessStartInfo("dotnet", [SampleNode.Assembly, "--help"]) { WorkingDirectory = _cluster.Folder.Path, RedirectStandardOutput = true })!;
+        using var limit = new CancellationTokenSource(Limit);
+        await using var _ = limit.Token.Register(help.Kill);
+        var said = await help.StandardOutput.ReadToEndAsync();
+        await help.WaitForExitAsync();
+
+        Assert.Equal(0, help.ExitCode);
         Assert.Contains("--Cluster:Node:Name", said, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(_cluster.Folder.Path));
     }
@@ -67,7 +74,7 @@ public sealed class MistypedStartTests : IAsyncDisposable
         Assert.Equal(2, client.Servers.Count);
         for (var room = 0; room < 20; room++) await client.JoinAsync($"room{room}", cancel);
 
-        using var said = new StringWriter();
+        using var said = new StringWriter { NewLine = "\n" };
         string[] drain =
             ["drain", "127.0.0.1", "--within", "2s", "--wait", "--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("secret")];
         Assert.Equal(0, await Tool.RunAsync(drain, said, said));

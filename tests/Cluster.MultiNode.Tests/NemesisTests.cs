@@ -8,10 +8,10 @@ namespace ActorCluster.MultiNode.Tests;
 
 /// <summary>The nemesis as anybody runs it, for a short time.</summary>
 [Collection(nameof(NodeProcesses))]
-[Trait(Needs.Name, Needs.Root)]
 public sealed class NemesisTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait(Needs.Name, Needs.Root)]
     public async Task Faults_for_45_s_on_three_nodes_lose_and_repeat_nothing()
     {
         var report = await RunAsync("45s", "--seed", "11");
@@ -22,16 +22,19 @@ public sealed class NemesisTests(ITestOutputHelper output)
 
     [Fact]
     [Trait(Duration.Name, Duration.Long)]
+    [Trait(Needs.Name, Needs.Root)]
     public async Task Clients_leave_a_node_that_has_lost_its_links_and_the_store() =>
         Assert.InRange((await RunAsync("--scenario", "stranded", "--nodes", "2")).GetProperty("maxMs").GetInt64(), 2_000, 20_000);
 
     [Fact]
     [Trait(Duration.Name, Duration.Long)]
+    [Trait(Needs.Name, Needs.Root)]
     public async Task Two_that_lose_only_their_link_stay_and_are_reported() =>
         Assert.InRange((await RunAsync("--scenario", "one-link")).GetProperty("maxMs").GetInt64(), 2_000, 20_000);
 
     [Fact]
     [Trait(Duration.Name, Duration.Long)]
+    [Trait(Needs.Name, Needs.Root)]
     public async Task In_an_existing_cluster_our_downing_provider_is_faster_than_Akkas_resolver_can_be() =>
         Assert.InRange((await RunAsync("--existing-cluster", "store", "--scenario", "killed")).GetProperty("maxMs").GetInt64(), 2_000, 15_000);
 

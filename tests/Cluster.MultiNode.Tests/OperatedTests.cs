@@ -21,6 +21,7 @@ public sealed class OperatedTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task Two_nodes_start_from_a_cam_ini_and_obey_the_tool_alone()
     {
         await using var collector = await CollectAsync();
@@ -103,7 +104,7 @@ public sealed class OperatedTests : IAsyncDisposable
 
     private async Task<(int Code, string Said)> RunAsync(params string[] words)
     {
-        using var said = new StringWriter();
+        using var said = new StringWriter { NewLine = "\n" };
         return (await Tool.RunAsync([.. words, "--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("token")], said, said), said.ToString());
     }
 

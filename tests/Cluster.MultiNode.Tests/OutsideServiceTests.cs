@@ -19,7 +19,7 @@ public sealed class OutsideServiceTests
     {
         using var server = new PostgresServer();
         var direct = new NpgsqlConnectionStringBuilder(server.ConnectionString);
-        var port = FreePorts.From(6_432, 1).First();
+        var port = TestPorts.Next();
         await using var cluster = new SampleCluster(0);
         var target = $"host=127.0.0.1 port={direct.Port} dbname=postgres user={direct.Username} password={direct.Password}";
         File.WriteAllText(cluster.Folder.At("pgbouncer.ini"), $"""
@@ -57,7 +57,7 @@ public sealed class OutsideServiceTests
     public async Task Coturn_gives_a_relay_to_users_of_any_name()
     {
         using var folder = new TestFolder();
-        var port = FreePorts.From(13_478, 1).First();
+        var port = TestPorts.Next();
         string[] settings =
         [
             "-n", "--listening-ip=127.0.0.1", "--relay-ip=127.0.0.1", $"--listening-port={port}", "--no-tls", "--no-dtls", "--no-cli", "--allow-loopback-peers",

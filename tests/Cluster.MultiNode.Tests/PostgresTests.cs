@@ -7,6 +7,7 @@ namespace ActorCluster.MultiNode.Tests;
 
 /// <summary>Nodes of the sample over a PostgreSQL database, as on several machines.</summary>
 [Collection(nameof(NodeProcesses))]
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresTests(ITestOutputHelper output)
 {
     [Fact]

@@ -20,7 +20,7 @@ public sealed partial class PrometheusTests : IAsyncDisposable
 
     private readonly SampleCluster _cluster = new(0);
     private readonly HttpClient _http = new();
-    private readonly int _port = FreePorts.From(9790, 1)[0];
+    private readonly int _port = TestPorts.Next();
 
     public ValueTask DisposeAsync()
     {

@@ -64,6 +64,7 @@ public sealed class RefusedStartTests
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task A_store_that_cannot_be_used()
     {
         await using var cluster = new SampleCluster(0);
@@ -81,6 +82,7 @@ public sealed class RefusedStartTests
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task A_database_server_that_does_not_let_the_node_in()
     {
         using var server = new PostgresServer();
@@ -95,6 +97,7 @@ public sealed class RefusedStartTests
 
     /// <summary>Newcomers that a living cluster refuses, and that leave no trace in it.</summary>
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task A_newcomer_that_does_not_belong()
     {
         await using var cluster = new SampleCluster(2);

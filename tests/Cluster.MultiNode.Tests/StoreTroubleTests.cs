@@ -11,7 +11,7 @@ namespace ActorCluster.MultiNode.Tests;
 public sealed class StoreTroubleTests(ITestOutputHelper output)
 {
     [Fact]
-    [Trait(Needs.Name, Needs.Cores)]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_torn_last_write_leaves_a_committed_prefix_that_is_served()
     {
         await using var cluster = new SampleCluster(2);

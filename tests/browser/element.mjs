@@ -11,7 +11,7 @@ import { historyCases } from './element-history.mjs';
 import { Gateway, ORIGIN } from './gateway.mjs';
 
 const executablePath = process.env.PATH.split(delimiter).map(folder => join(folder, 'chromium')).find(existsSync);
-assert.ok(executablePath, 'chromium is not on the PATH; run tests/media-tools.sh, or pass --without-browser.');
+assert.ok(executablePath, 'chromium is not on the PATH; run tests/install.sh media, or pass --without-browser.');
 const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic'] });
 const context = await browser.newContext({ viewport: { width: 600, height: 600 } });
 context.setDefaultTimeout(10000);

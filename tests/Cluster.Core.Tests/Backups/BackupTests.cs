@@ -12,6 +12,7 @@ namespace ActorCluster.Tests.Backups;
 public sealed class BackupTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task Rooms_go_on_from_a_backup_on_SQLite_then_on_PostgreSQL_then_from_a_backup_of_that()
     {
         using var server = new PostgresServer();

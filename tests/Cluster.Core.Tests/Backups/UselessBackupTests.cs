@@ -33,6 +33,7 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task A_pg_dump_of_another_major_version_is_refused()
     {
         using var server = new PostgresServer();

@@ -11,6 +11,7 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Chat;
 
 /// <summary>On PostgreSQL a snapshot may be under way in one commit while another deletes the room.</summary>
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class RoomWarmUpTests : TestKit, IClassFixture<PostgresWriterTests.Server>
 {
     private readonly TestStore _store;

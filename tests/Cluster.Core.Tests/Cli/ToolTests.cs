@@ -66,7 +66,7 @@ public sealed class ToolTests(ITestOutputHelper output)
 
     internal static async Task<(int Code, string Said)> RunAsync(params string[] words)
     {
-        using var said = new StringWriter();
+        using var said = new StringWriter { NewLine = "\n" };
         return (await Tool.RunAsync(words, said, said), said.ToString());
     }
 

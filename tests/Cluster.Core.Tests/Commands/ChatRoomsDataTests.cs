@@ -15,10 +15,14 @@ public sealed class ChatRoomsDataTests(ITestOutputHelper output)
     private static readonly JsonElement s_open = JsonElement.Parse("""{"order":17,"state":"open <b>"}""");
     private static readonly JsonElement s_paid = JsonElement.Parse("""{"order":17,"state":"paid"}""");
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task The_application_can_do_what_a_client_can(bool onPostgres)
+    [Fact]
+    public Task The_application_can_do_what_a_client_can() => ActAsAClientAsync(onPostgres: false);
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public Task The_application_can_do_what_a_client_can_on_PostgreSQL() => ActAsAClientAsync(onPostgres: true);
+
+    private async Task ActAsAClientAsync(bool onPostgres)
     {
         using var server = onPostgres ? new PostgresServer() : null;
         await using var net = new TestNet(output);

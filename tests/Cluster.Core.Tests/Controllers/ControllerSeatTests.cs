@@ -8,6 +8,7 @@ using ActorCluster.Membership;
 using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Tests.Controllers;
 
@@ -15,8 +16,9 @@ namespace ActorCluster.Tests.Controllers;
 public sealed class ControllerSeatTests : IAsyncLifetime
 {
     private static readonly Life s_ann = new() { Id = 1, Name = "ann", Address = "akka.ssl.tcp://collab@ann:8091", Uid = 1 };
-    private static readonly ControllerTimes s_times = new() { LookEvery = TimeSpan.FromMilliseconds(10), LastsFor = TimeSpan.FromSeconds(1), RenewEvery = TimeSpan.FromSeconds(0.1) };
+    private static readonly ControllerTimes s_times = ControllerTimes.Default;
 
+    private readonly FakeTimeProvider _clock = new();
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-seat-");
     private readonly ServiceProvider _services = new ServiceCollection().AddScoped<Script>().AddSingleton<Course>().BuildServiceProvider();
     private MembershipTable _place = null!;
@@ -35,7 +37,8 @@ public sealed class ControllerSeatTests : IAsyncLifetime
         await _place.EnterAsync("c1", "mark");
         await _rows.EnterAsync("c", 1);
         var setup = new ControllerSetup(new ControllerPlan("c", [], SingletonMode.Sticky), services => services.GetRequiredService<Script>());
-        _seat = new ControllerSeat(setup, s_times, _rows, s_ann, _services.GetRequiredService<IServiceScopeFactory>(), () => { }, _ => { }, NullLogger.Instance);
+        _seat = new ControllerSeat(
+            setup, s_times with { Clock = _clock }, _rows, s_ann, _services.GetRequiredService<IServiceScopeFactory>(), () => { }, _ => { }, NullLogger.Instance);
     }
 
     public async Task DisposeAsync()
@@ -44,7 +47,7 @@ public sealed class ControllerSeatTests : IAsyncLifetime
         await _rows.DisposeAsync();
         await _place.DisposeAsync();
         await _services.DisposeAsync();
-        _folder.Delete(recursive: true);
+        _folder.Remove();
     }
 
     [Fact]
@@ -73,9 +76,9 @@ public sealed class ControllerSeatTests : IAsyncLifetime
     public async Task Who_misses_the_store_ends_its_work_and_goes_on_when_it_is_back()
     {
         await UntilAsync(() => Seen.Terms.Count == 1);
-        var since = Stopwatch.GetTimestamp();
-        while (!Seen.Terms.Single().Term.IsOver) await Task.Delay(10); // No look, no renewal.
-        Assert.True(Stopwatch.GetElapsedTime(since) <= s_times.LastsFor + TimeSpan.FromSeconds(1));
+        Assert.False(Seen.Terms.Single().Term.IsOver);
+        _clock.Advance(s_times.LastsFor); // No look, no renewal.
+        Assert.True(Seen.Terms.Single().Term.IsOver);
         await UntilAsync(() => Seen.Terms.Count == 2);
         Assert.Equal(2, (await RowAsync()).Token);
     }
@@ -85,9 +88,10 @@ public sealed class ControllerSeatTests : IAsyncLifetime
     /// <summary>Looks as the loop of a node does.</summary>
     private async Task UntilAsync(Func<bool> isSo, bool mayHost = true)
     {
-        for (var since = Stopwatch.StartNew(); !isSo(); await Task.Delay(s_times.LookEvery))
+        for (var since = Stopwatch.StartNew(); !isSo(); await Task.Delay(10))
         {
             Assert.True(since.Elapsed < TimeSpan.FromSeconds(20), $"Not so after 20 s; the row says {await RowAsync()}.");
+            _clock.Advance(s_times.LookEvery);
             await _seat.TurnAsync(await RowAsync(), await _place.BeatAsync(), mayHost);
         }
     }

@@ -1,6 +1,6 @@
-using System.Diagnostics;
 using ActorCluster.Controller;
 using ActorCluster.Controllers;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Tests.Controllers;
 
@@ -8,6 +8,7 @@ public sealed class ControllerWorkTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
+    private readonly FakeTimeProvider _clock = new();
     private readonly TaskCompletionSource<string> _processEnded = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     [Fact]
@@ -21,6 +22,7 @@ public sealed class ControllerWorkTests
         }, lastsFor: 1, stopWithin: 20);
 
         Assert.False(await began.Task);
+        _clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Null(await work.Ended.WaitAsync(Patience));
         Assert.True(work.Term.IsOver);
         work.Renewed(Now); // Too late.
@@ -37,6 +39,7 @@ public sealed class ControllerWorkTests
             enough.Wait(Patience); // It blocks, and hears nobody.
             return Task.CompletedTask;
         });
+        _clock.Advance(TimeSpan.FromSeconds(0.2));
 
         Assert.StartsWith("Controller c: its work goes on 0.1 s after term 7 was over, and another node may begin.", await _processEnded.Task.WaitAsync(Patience), StringComparison.Ordinal);
         enough.Set();
@@ -66,8 +69,9 @@ public sealed class ControllerWorkTests
         Assert.IsType<TaskCanceledException>(await Begin((_, _) => Task.FromCanceled(new CancellationToken(true)), lastsFor: 60).Ended.WaitAsync(Patience)); // Of a call of its own that timed out.
     }
 
-    private static TimeSpan Now => Stopwatch.GetElapsedTime(0);
+    private TimeSpan Now => _clock.GetElapsedTime(0);
 
     private ControllerWork Begin(Func<ControllerTerm, CancellationToken, Task> run, double lastsFor = 0.2, double stopWithin = 0.1) =>
-        new("c", 7, Now, new ControllerTimes { LastsFor = TimeSpan.FromSeconds(lastsFor), StopWithin = TimeSpan.FromSeconds(stopWithin) }, run, reason => _processEnded.TrySetResult(reason));
+        new("c", 7, Now, new ControllerTimes { Clock = _clock, LastsFor = TimeSpan.FromSeconds(lastsFor), StopWithin = TimeSpan.FromSeconds(stopWithin) },
+            run, reason => _processEnded.TrySetResult(reason));
 }

@@ -4,6 +4,7 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Tests.Controllers;
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresControllerStoreTests(PostgresServer server) : ControllerStoreTests, IClassFixture<PostgresServer>
 {
     private readonly string _schema = PostgresServer.NewSchema();

@@ -13,7 +13,7 @@ public sealed class SqliteControllerStoreTests : ControllerStoreTests
     public override async Task DisposeAsync()
     {
         await base.DisposeAsync();
-        _folder.Delete(recursive: true);
+        _folder.Remove();
     }
 
     private protected override MembershipTable NewPlace() => new SqliteMembershipTable(Store);

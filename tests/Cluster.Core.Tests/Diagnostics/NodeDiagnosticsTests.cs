@@ -58,6 +58,7 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task A_journal_without_its_key_takes_no_write_until_it_is_mended_as_told()
     {
         using var server = new PostgresServer();

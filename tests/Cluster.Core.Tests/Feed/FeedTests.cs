@@ -22,6 +22,7 @@ public sealed class FeedTests(ITestOutputHelper output)
     private int _pushes;
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task A_handler_gets_every_event_in_each_rooms_order_although_its_node_crashes()
     {
         using var server = new PostgresServer();

@@ -16,7 +16,7 @@ public sealed class RoomWebhookTests(ITestOutputHelper output)
     [Fact]
     public async Task A_receiver_that_is_down_then_slow_then_redirects_misses_nothing()
     {
-        var url = $"http://127.0.0.1:{TestCluster.FreePort()}/";
+        var url = $"http://127.0.0.1:{TestPorts.Next()}/";
         await using var net = new TestNet(output)
         {
             Settings = (_, options) => options.Webhooks["CRM"] = new()

@@ -17,6 +17,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task Checkers_empty_a_node_or_have_it_leave_until_they_pass_and_hooks_run_in_order()
     {
         await using var net = new TestNet(output)
@@ -53,6 +54,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task The_controller_leaves_a_node_whose_start_fails_and_the_last_node_drains_no_more()
     {
         await using var net = new TestNet(output)
@@ -73,6 +75,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task The_next_controller_waits_for_the_slow_hook_of_a_node_that_stops()
     {
         await using var net = new TestNet(output)
@@ -89,6 +92,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task A_start_whose_hook_hangs_is_refused_and_followed_by_its_stop()
     {
         await using var net = new TestNet(output)
@@ -101,6 +105,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task A_script_gets_its_arguments_as_they_are_and_none_of_the_nodes_variables()
     {
         var script = new Script("ann", TimeSpan.FromSeconds(10));

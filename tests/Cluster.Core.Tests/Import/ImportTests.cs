@@ -112,12 +112,15 @@ public sealed class ImportTests
     {
         Assert.Contains("'cam9', is none of the imported hosts: camserver1, camserver2", Refusal("Node:Name=cam9"), StringComparison.Ordinal);
         Assert.StartsWith("Cluster:Store:Postgres is missing", Refusal("Node:Name=camserver1", "Store:Sqlite=x.db"), StringComparison.Ordinal);
-        Assert.Contains("more than 1 MB", Refusal("Import:FactoryXml=/dev/zero"), StringComparison.Ordinal);
         var options = Options("Node:Name=CamServer1", "Store:Postgres=Host=localhost", "Backup:Folder=/backups");
         Assert.Equal(("camserver1", "http://camserver1:8080", "/backups"), (options.Node.Name, options.Node.Clients, options.Backup.Folder));
-
-        static string Refusal(params string[] settings) => Assert.Throws<ClusterStartException>(() => Options(settings)).Message;
     }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
+    public void A_file_without_an_end_is_refused() => Assert.Contains("more than 1 MB", Refusal("Import:FactoryXml=/dev/zero"), StringComparison.Ordinal);
+
+    private static string Refusal(params string[] settings) => Assert.Throws<ClusterStartException>(() => Options(settings)).Message;
 
     [Theory]
     [InlineData("genève", "gen_ve")]
@@ -132,7 +135,7 @@ public sealed class ImportTests
 
     [Fact]
     public void A_listed_standby_without_LAN_carries_video_within_its_network() =>
-        Assert.True(Options("Node:Name=camserver2", "Store:Postgres=Host=localhost", "Media:Janus=/bin/true") is { Node.DisableLan: true, Media.IsOn: true });
+        Assert.True(Options("Node:Name=camserver2", "Store:Postgres=Host=localhost", $"Media:Janus={Environment.ProcessPath}") is { Node.DisableLan: true, Media.IsOn: true });
 
     [Fact]
     public void One_description_for_several_hosts_labels_none() =>
@@ -146,7 +149,7 @@ public sealed class ImportTests
         var folder = Directory.CreateTempSubdirectory("actorcluster-import-");
         await File.WriteAllTextAsync(Path.Combine(folder.FullName, Cam), text);
         var (code, said) = await ToolTests.RunAsync("import", Path.Combine(folder.FullName, Cam));
-        folder.Delete(recursive: true);
+        folder.Remove();
         Assert.NotEqual(0, code);
         Assert.Contains(told, said, StringComparison.Ordinal);
     }

@@ -14,6 +14,7 @@ namespace ActorCluster.Tests.Jobs;
 
 public sealed class SqliteJobTests(ITestOutputHelper output) : JobTests(output, null);
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresJobTests(ITestOutputHelper output, PostgresServer server)
     : JobTests(output, $"{server.ConnectionString};Search Path={PostgresServer.NewSchema()}"), IClassFixture<PostgresServer>;
 
@@ -148,7 +149,7 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         using var store = new TestStore(one.Store);
         var (jobs, options) = (one.Store.Table("ac_job"), new JobOptions { QueueMax = 50, Keep = 100 });
         Dictionary<string, ScheduleOptions> schedules = new() { ["each"] = new() { Job = Kind, Cron = "* * * * * ?", CatchUp = TimeSpan.FromMinutes(5) } };
-        JobScheduler[] both = [new(one, schedules, () => options), new(other, schedules, () => options)];
+        JobScheduler[] both = [new(one, schedules, () => options, TimeProvider.System), new(other, schedules, () => options, TimeProvider.System)];
         await both[0].QueueAsync();
         store.Execute($"UPDATE {one.Store.Table("ac_schedule")} SET up_to = up_to - 3600000");
 

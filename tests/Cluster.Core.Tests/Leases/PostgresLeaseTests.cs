@@ -8,6 +8,7 @@ using Npgsql;
 
 namespace ActorCluster.Tests.Leases;
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresLeaseTests(PostgresServer server) : StoreLeaseTests, IClassFixture<PostgresServer>
 {
     protected override string StoreSetting => $"store.postgres = \"{server.ConnectionString}\"";

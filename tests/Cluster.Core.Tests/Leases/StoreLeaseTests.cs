@@ -57,6 +57,7 @@ public sealed class SqliteLeaseTests : StoreLeaseTests, IDisposable
     protected override string StoreSetting => $"store.sqlite = \"{_store.File}\"";
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task Who_comes_by_a_symbolic_link_sees_that_the_holder_lives()
     {
         Assert.True(await LeaseOf("ann").Acquire());

@@ -96,7 +96,7 @@ internal sealed class FormerCopy : IDisposable
     {
         if (Address.IsPostgres) NpgsqlConnection.ClearPool(new NpgsqlConnection(Address.ConnectionString));
         else SqliteConnection.ClearPool(new SqliteConnection(Address.ConnectionString));
-        _folder.Delete(recursive: true);
+        _folder.Remove();
     }
 
     private static void Unpack(string file, Stream into)

@@ -1,5 +1,6 @@
 using ActorCluster.Hosting;
 using ActorCluster.Legacy;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Tests.Legacy;
 
@@ -7,7 +8,7 @@ public sealed class FormerNodesTests
 {
     private static readonly TimeSpan Lasts = TimeSpan.FromSeconds(8);
 
-    private readonly Clock _clock = new();
+    private readonly FakeTimeProvider _clock = new();
     private readonly FormerNodes _nodes;
 
     public FormerNodesTests() => _nodes = new FormerNodes(_clock);
@@ -19,9 +20,9 @@ public sealed class FormerNodesTests
     public async Task Whose_lease_is_young_is_waited_for_until_it_ends()
     {
         Assert.Contains("node1", await LookAsync(lease: 5, age: 3), StringComparison.Ordinal);
-        _clock.Pass(4.9);
+        _clock.Advance(TimeSpan.FromSeconds(4.9));
         Assert.NotNull(await LookAsync(lease: 5, age: 7.9));
-        _clock.Pass(0.1);
+        _clock.Advance(TimeSpan.FromSeconds(0.1));
         Assert.Null(await LookAsync(lease: 5, age: 8));
     }
 
@@ -29,7 +30,7 @@ public sealed class FormerNodesTests
     public async Task A_store_whose_clock_was_set_back_is_waited_for_once()
     {
         Assert.NotNull(await LookAsync(lease: 5, age: -3600));
-        _clock.Pass(8);
+        _clock.Advance(TimeSpan.FromSeconds(8));
         Assert.Null(await LookAsync(lease: 5, age: -3592));
     }
 
@@ -46,15 +47,4 @@ public sealed class FormerNodesTests
 
     private Task<string?> LookAsync(long lease, double age, bool? holds = null) =>
         _nodes.WaitForAsync([new FormerMember(1, "node1", lease, TimeSpan.FromSeconds(age), null, null, null)], Lasts, _ => Task.FromResult(holds));
-
-    private sealed class Clock : TimeProvider
-    {
-        private long _now;
-
-        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
-
-        public override long GetTimestamp() => _now;
-
-        public void Pass(double seconds) => _now += TimeSpan.FromSeconds(seconds).Ticks;
-    }
 }

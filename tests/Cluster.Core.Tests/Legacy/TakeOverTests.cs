@@ -12,16 +12,15 @@ using Promise.Stores;
 
 namespace ActorCluster.Tests.Legacy;
 
-public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<PostgresServer>
+/// <summary>The first start on a database of the classic engine, whichever kind it is.</summary>
+public abstract class TakeOverTests(PostgresServer? postgres)
 {
-    private static readonly DateTimeOffset LongAgo = DateTimeOffset.UnixEpoch;
+    private protected static readonly DateTimeOffset LongAgo = DateTimeOffset.UnixEpoch;
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Rooms_come_over_with_their_events_members_and_known_commands(bool isPostgres)
+    [Fact]
+    public async Task Rooms_come_over_with_their_events_members_and_known_commands()
     {
-        using var store = Copy(isPostgres);
+        using var store = Copy();
         var before = store.Read("SELECT * FROM journal ORDER BY entity, entity_seq");
 
         await store.StartAsync();
@@ -32,12 +31,10 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
         Assert.Equal(before, store.Read("SELECT * FROM journal ORDER BY entity, entity_seq"));
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_room_goes_on_at_the_next_number(bool isPostgres)
+    [Fact]
+    public async Task A_room_goes_on_at_the_next_number()
     {
-        using var store = Copy(isPostgres);
+        using var store = Copy();
         await store.StartAsync();
         await using var node = await RoomNode.StartAsync(store.Address);
         var rooms = new ChatRoomClient(node.Host);
@@ -47,12 +44,10 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
         Assert.Equal(new RoomReply(RoomRefusal.None, busy.Members[0].JoinedSeq, busy.Members.Length), await rooms.JoinAsync("busy", busy.Members[0].User) with { Head = busy.Members[0].JoinedSeq });
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task The_former_tables_are_reported_with_statements_after_which_the_rooms_still_open(bool isPostgres)
+    [Fact]
+    public async Task The_former_tables_are_reported_with_statements_after_which_the_rooms_still_open()
     {
-        using var store = Copy(isPostgres);
+        using var store = Copy();
         await store.StartAsync();
         await using (var db = await store.Address.OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite))
         {
@@ -67,27 +62,11 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
         foreach (var room in store.Held.Rooms) await RequireWholeAsync(store, room);
     }
 
-    [Fact]
-    public async Task A_second_start_takes_nothing()
-    {
-        using var store = Copy(isPostgres: false);
-        await store.StartAsync();
-        store.Change("DELETE FROM ac_journal WHERE persistence_id='room/lobby'");
-        store.Log.Clear();
-
-        await store.StartAsync();
-
-        Assert.Empty(store.Log);
-        Assert.Empty(store.Read("SELECT 1 FROM ac_journal WHERE persistence_id='room/lobby'"));
-    }
-
     /// <summary>By the conditions that its statements have.</summary>
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_former_node_that_thaws_afterwards_writes_nothing_and_ends(bool isPostgres)
+    [Fact]
+    public async Task A_former_node_that_thaws_afterwards_writes_nothing_and_ends()
     {
-        using var store = Copy(isPostgres);
+        using var store = Copy();
         Revive(store, LongAgo);
         Assert.NotEqual(0, store.Change("UPDATE shard SET epoch=7, owner_inc=3, target_inc=3, state='owned' WHERE type='room'"));
         var (cluster, view) = (store.Read("SELECT uuid FROM cluster"), store.Read("SELECT view+1 FROM cluster"));
@@ -102,73 +81,9 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
     }
 
     [Fact]
-    public async Task A_live_process_of_the_former_engine_refuses_the_start()
+    public async Task A_room_whose_beginning_is_gone_comes_over_from_its_snapshot()
     {
-        using var store = Copy(isPostgres: false);
-        var path = Path.GetTempFileName();
-        try
-        {
-            File.WriteAllText(path, "its mark");
-            Revive(store, DateTimeOffset.UtcNow);
-            store.Change($"UPDATE member SET lock_path='{path}', lock_boot_id='{File.ReadAllText("/proc/sys/kernel/random/boot_id").Trim()}', lock_nonce='its mark' WHERE inc=3");
-            using (new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None))
-            {
-                var refused = await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync());
-                Assert.StartsWith($"node1 of the classic engine still runs on this database: its process holds {path}. Stop all of its nodes", refused.Message, StringComparison.Ordinal);
-                Assert.Equal(64, refused.ExitCode);
-                Assert.Empty(Ours(store));
-            }
-            await store.StartAsync(); // Its end is proved, however young its lease is.
-        }
-        finally
-        {
-            File.Delete(path);
-        }
-    }
-
-    [Fact]
-    public async Task A_live_session_of_the_former_engine_refuses_the_start()
-    {
-        using var store = Copy(isPostgres: true);
-        Revive(store, LongAgo);
-        using (var session = store.Open())
-        {
-            using var hold = session.CreateCommand();
-            hold.CommandText = "SELECT pg_advisory_lock_shared(hashtextextended(uuid::text || '#3', 0)) FROM cluster";
-            hold.ExecuteNonQuery();
-            var refused = await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync());
-            Assert.StartsWith("node1 of the classic engine still runs on this database: its session holds its lock.", refused.Message, StringComparison.Ordinal);
-            hold.CommandText = "SELECT pg_advisory_unlock_all()";
-            hold.ExecuteNonQuery();
-        }
-        await store.StartAsync();
-    }
-
-    [Theory]
-    [InlineData("UPDATE journal SET payload=substr(payload, 1, 3) WHERE entity='room/lobby' AND entity_seq=3", "event 3 of room/lobby")]
-    [InlineData("UPDATE journal SET kind='room.closed.v1' WHERE entity='room/busy' AND entity_seq=2100", "event 2100 of room/busy: A room knows no event 'room.closed.v1'")]
-    [InlineData("DELETE FROM journal WHERE entity='room/busy' AND entity_seq=2100", "event 2101 of room/busy: Event 2100 is missing")]
-    [InlineData("DELETE FROM journal WHERE entity='room/lobby' AND entity_seq<3", "event 3 of room/lobby: 2 events before it are gone, and no sound snapshot holds them")]
-    [InlineData("UPDATE journal SET kind='room.message.v1' WHERE entity='room/crowd' AND entity_seq=66", "event 67 of room/crowd: Its events make 55 members, and its last client was told of 54")]
-    public async Task A_damaged_event_is_named_and_nothing_taken_over(string damage, string named)
-    {
-        using var store = Copy(isPostgres: false);
-        Assert.NotEqual(0, store.Change(damage));
-
-        var refused = await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync());
-
-        Assert.Contains($"is damaged at {named}", refused.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain('\n', refused.Message);
-        Assert.Empty(Ours(store));
-        Assert.Equal("3", Assert.Single(store.Read("SELECT DISTINCT epoch FROM shard WHERE type='room'")));
-    }
-
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_room_whose_beginning_is_gone_comes_over_from_its_snapshot(bool isPostgres)
-    {
-        using var store = Copy(isPostgres);
+        using var store = Copy();
         var first = long.Parse(store.Read("SELECT min(entity_seq) FROM snapshot WHERE entity='room/busy'")[0], CultureInfo.InvariantCulture) - 100;
         Assert.Equal(first - 1, store.Change($"DELETE FROM journal WHERE entity='room/busy' AND entity_seq<{first}"));
 
@@ -177,63 +92,19 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
         await RequireWholeAsync(store, store.Held.Rooms.Single(r => r.Name == "busy"), first);
     }
 
-    [Fact]
-    public async Task A_damaged_snapshot_gives_way_to_a_sound_one()
+    private protected FormerCopy Copy() => new(postgres);
+
+    private protected async Task RequireRefusedAsync(string change, string words)
     {
-        using var store = Copy(isPostgres: false);
-        var first = long.Parse(store.Read("SELECT min(entity_seq) FROM snapshot WHERE entity='room/busy'")[0], CultureInfo.InvariantCulture) - 100;
-        store.Change($"DELETE FROM journal WHERE entity='room/busy' AND entity_seq<{first}");
-        store.Change("UPDATE snapshot SET crc32c=crc32c+1 WHERE entity='room/busy' AND entity_seq=(SELECT min(entity_seq) FROM snapshot WHERE entity='room/busy')");
-
-        await store.StartAsync();
-
-        await RequireWholeAsync(store, store.Held.Rooms.Single(r => r.Name == "busy"), first);
-    }
-
-    [Theory]
-    [InlineData(false, "PRAGMA user_version=10", "has schema version 10; this build knows up to 9. Start the newer release that wrote it.")]
-    [InlineData(false, "PRAGMA user_version=8", "has schema version 8; this build knows 9. Start the last release of that engine on it once")]
-    [InlineData(true, "UPDATE schema_version SET version=8", "has schema version 8; this build knows up to 7. Start the newer release that wrote it.")]
-    public async Task A_schema_of_another_release_is_refused(bool isPostgres, string other, string words)
-    {
-        using var store = Copy(isPostgres);
-        store.Change(other);
+        using var store = Copy();
+        store.Change(change);
 
         Assert.Contains(words, (await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync())).Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task What_a_program_kept_there_itself_is_left_and_named()
-    {
-        using var store = Copy(isPostgres: false);
-        const string Columns = "epoch, owner_inc, batch_id, kind, payload, result, at";
-        store.Change("INSERT INTO shard_type(type, shard_count) VALUES('order', 16)");
-        store.Change($"INSERT INTO journal(shard_no, shard_seq, entity, entity_seq, {Columns}) SELECT 600, 1, 'order/17', 1, {Columns} FROM journal WHERE entity='room/lobby' AND entity_seq=1");
-        store.Change("INSERT INTO timer VALUES(600, 'order/17', 'due', 64, 0, 'remind', x'')");
-
-        await store.StartAsync();
-
-        Assert.Equal("Left in the classic engine's database: entities of type order, 1 timer. The classic engine can still read them there", store.Log[^1]);
-        Assert.Empty(store.Read("SELECT 1 FROM ac_journal WHERE persistence_id LIKE 'order%'"));
-    }
-
-    [Fact]
-    public async Task Rooms_of_both_engines_are_never_mixed()
-    {
-        using var store = Copy(isPostgres: false);
-        await store.StartAsync();
-        store.Change("DELETE FROM ac_taken_over");
-
-        Assert.Contains("holds rooms of the classic engine, and others that were written since", (await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync())).Message, StringComparison.Ordinal);
-    }
-
-    private FormerCopy Copy(bool isPostgres) => new(isPostgres ? postgres : null);
-
     /// <summary>Its newest node looks as if it had never stopped.</summary>
-    private static void Revive(FormerCopy store, DateTimeOffset renewed) =>
+    private protected static void Revive(FormerCopy store, DateTimeOffset renewed) =>
         Assert.Equal(1, store.Change($"UPDATE member SET status='up', lease_at={renewed.ToUnixTimeMilliseconds()} WHERE inc=3"));
-
-    private static IReadOnlyList<string> Ours(FormerCopy store) => store.Read("SELECT name FROM sqlite_schema WHERE name LIKE 'ac!_%' ESCAPE '!'");
 
     /// <summary>Of two names that look alike, the second is told by a number.</summary>
     private static string Shown(FormerCopy store, ReleasedRoom room)
@@ -242,7 +113,7 @@ public sealed class TakeOverTests(PostgresServer postgres) : IClassFixture<Postg
         return form != room.Name && store.Held.Rooms.Any(r => r.Name == form) ? $"{form} (2)" : form;
     }
 
-    private static async Task RequireWholeAsync(FormerCopy store, ReleasedRoom room, long first = 1)
+    private protected static async Task RequireWholeAsync(FormerCopy store, ReleasedRoom room, long first = 1)
     {
         using var journal = new RoomJournal(store.Address);
         var items = await journal.ReadAsync(Shown(store, room), 0, int.MaxValue);

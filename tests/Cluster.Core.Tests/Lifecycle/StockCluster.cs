@@ -30,7 +30,7 @@ internal sealed class StockCluster(ITestOutputHelper output) : IAsyncDisposable
     public async Task<IServiceProvider> StartAsync(
         Action<AkkaConfigurationBuilder>? with, string role = "shop", bool isOwnSeed = false, bool hasServices = true)
     {
-        var port = TestCluster.FreePort();
+        var port = TestPorts.Next();
         if (_seed == 0) _seed = port;
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddProvider(new NodeNotes($"{port}", Log.Enqueue));
@@ -61,6 +61,6 @@ internal sealed class StockCluster(ITestOutputHelper output) : IAsyncDisposable
         foreach (var line in Log) output.WriteLine(line);
         await Task.WhenAll(_hosts.Select(host => host.StopAsync())).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _hosts.ForEach(host => host.Dispose());
-        _folder.Delete(recursive: true);
+        _folder.Remove();
     }
 }

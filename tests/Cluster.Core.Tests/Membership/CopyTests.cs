@@ -10,6 +10,7 @@ namespace ActorCluster.Tests.Membership;
 public sealed class CopyTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task With_the_clusters_secret_it_is_refused_and_with_another_it_stays_alone_and_warns()
     {
         using var server = new PostgresServer();

@@ -6,6 +6,7 @@ using Npgsql;
 
 namespace ActorCluster.Tests.Membership;
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresMembershipTableTests(PostgresServer server) : MembershipTableTests, IClassFixture<PostgresServer>
 {
     private static readonly NodeTimes s_times = NodeTimes.Default with { LocksBackWithin = TimeSpan.FromSeconds(0.5) };

@@ -16,7 +16,7 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
     {
         await base.DisposeAsync();
         using (var connection = new SqliteConnection(Store.ConnectionString)) SqliteConnection.ClearPool(connection);
-        _folder.Delete(recursive: true);
+        _folder.Remove();
     }
 
     [Fact]
@@ -34,6 +34,7 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_writer_that_is_frozen_holds_up_decisions_and_no_pulse()
     {
         var (ann, bob, _) = await ThreeAsync();

@@ -27,7 +27,7 @@ public sealed class StartTests(ITestOutputHelper output)
         await ann.ServesWithAsync(); // It has made the tables.
         await ann.StopAsync();
         var place = new SqliteMembershipTable(new StoreAddress(false, $"Data Source={net.Store}", ""));
-        await place.RegisterAsync(new Life { Id = 7, Name = "founder", Address = $"akka.trttl.ssl.tcp://collab@127.0.0.1:{TestNet.FreePort()}", Uid = 7 });
+        await place.RegisterAsync(new Life { Id = 7, Name = "founder", Address = $"akka.trttl.ssl.tcp://collab@127.0.0.1:{TestPorts.Next()}", Uid = 7 });
         Assert.True(await place.FoundAsync("c0", "", ""));
         if (ends) await place.DisposeAsync();
 

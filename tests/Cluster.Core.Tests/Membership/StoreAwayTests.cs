@@ -11,6 +11,7 @@ public sealed class StoreAwayTests(ITestOutputHelper output)
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task Who_alone_has_lost_the_store_goes_and_comes_back_with_it()
     {
         using var server = new PostgresServer();
@@ -32,6 +33,7 @@ public sealed class StoreAwayTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task Where_everybody_loses_the_store_nobody_goes()
     {
         using var server = new PostgresServer();
@@ -50,6 +52,7 @@ public sealed class StoreAwayTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task A_standby_that_lacks_the_last_events_has_the_last_word()
     {
         using var first = new PostgresServer();

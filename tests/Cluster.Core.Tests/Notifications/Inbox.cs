@@ -16,7 +16,7 @@ internal sealed class Inbox : IDisposable
 {
     private readonly CancellationTokenSource _stop = new();
     private readonly HttpListener _http = new();
-    private readonly int _mailPort = TestCluster.FreePort();
+    private readonly int _mailPort = TestPorts.Next();
 
     public Inbox()
     {
@@ -32,7 +32,7 @@ internal sealed class Inbox : IDisposable
         });
     }
 
-    public string Url { get; } = $"http://127.0.0.1:{TestCluster.FreePort()}/";
+    public string Url { get; } = $"http://127.0.0.1:{TestPorts.Next()}/";
 
     public string MailServer => $"127.0.0.1:{_mailPort}";
 

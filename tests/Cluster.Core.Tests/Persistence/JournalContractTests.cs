@@ -7,18 +7,41 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Persistence;
 
+public sealed class SqliteJournalContractTests(ITestOutputHelper output) : JournalContractTests(output, null);
+
+[Trait(Needs.Name, Needs.Postgres)]
+public sealed class PostgresJournalContractTests(ITestOutputHelper output, PostgresServer server)
+    : JournalContractTests(output, $"{server.ConnectionString};Search Path={PostgresServer.NewSchema()}"), IClassFixture<PostgresServer>
+{
+    [Fact]
+    public async Task Snapshots_and_deletions_succeed_in_a_shared_commit()
+    {
+        var ann = await StartAsync();
+        var scribes = Enumerable.Range(0, 60).Select(i => ann.System.ActorOf(Scribe.Of($"order{i}"))).ToList();
+        await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.Write("paid"))));
+        // While the first commits sleep, all other writes gather for the next.
+        new TestStore(ann.Node.Store).Execute("""
+            CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_sleep(0.02); RETURN NULL; END $$;
+            CREATE TRIGGER slow AFTER INSERT ON ac_snapshot EXECUTE FUNCTION slow();
+            CREATE TRIGGER slow AFTER DELETE ON ac_journal EXECUTE FUNCTION slow()
+            """);
+
+        Assert.All(await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.SaveSnapshot("state")))), saved =>
+            Assert.IsType<SaveSnapshotSuccess>(saved));
+        Assert.All(await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.DeleteMessages(1)))), gone =>
+            Assert.IsType<DeleteMessagesSuccess>(gone));
+    }
+}
+
 /// <summary>What Akka.Persistence expects of a journal and a snapshot store, on both databases, beside rooms.</summary>
-public sealed class JournalContractTests(ITestOutputHelper output, PostgresWriterTests.Server server)
-    : IClassFixture<PostgresWriterTests.Server>, IAsyncLifetime
+public abstract class JournalContractTests(ITestOutputHelper output, string? postgres) : IAsyncLifetime
 {
     private readonly TestNet _net = new(output);
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Each_tag_points_at_its_own_event(bool onPostgres)
+    [Fact]
+    public async Task Each_tag_points_at_its_own_event()
     {
-        var ann = await StartAsync(onPostgres);
+        var ann = await StartAsync();
         await _net.JoinRoomsAsync(ann);
         var scribe = ann.System.ActorOf(Scribe.Of("order"));
         for (var i = 0; i < 3; i++) await Scribe.DoAsync(scribe, order => order.Write(new Tagged("paid", ["red", "green", "blue"])));
@@ -27,12 +50,10 @@ public sealed class JournalContractTests(ITestOutputHelper output, PostgresWrite
             9L, Count(ann, "ac_tags t JOIN ac_journal j ON j.ordering = t.ordering_id AND j.persistence_id = 'order' AND j.sequence_number = t.sequence_nr"));
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Snapshots_are_deleted_by_their_metadata_and_by_criteria(bool onPostgres)
+    [Fact]
+    public async Task Snapshots_are_deleted_by_their_metadata_and_by_criteria()
     {
-        var ann = await StartAsync(onPostgres);
+        var ann = await StartAsync();
         var scribe = ann.System.ActorOf(Scribe.Of("order"));
         var saved = new List<SnapshotMetadata>();
         for (var i = 0; i < 5; i++)
@@ -56,34 +77,15 @@ public sealed class JournalContractTests(ITestOutputHelper output, PostgresWrite
         }
     }
 
-    [Fact]
-    public async Task Snapshots_and_deletions_succeed_in_a_shared_commit()
-    {
-        var ann = await StartAsync(onPostgres: true);
-        var scribes = Enumerable.Range(0, 60).Select(i => ann.System.ActorOf(Scribe.Of($"order{i}"))).ToList();
-        await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.Write("paid"))));
-        // While the first commits sleep, all other writes gather for the next.
-        new TestStore(ann.Node.Store).Execute("""
-            CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_sleep(0.02); RETURN NULL; END $$;
-            CREATE TRIGGER slow AFTER INSERT ON ac_snapshot EXECUTE FUNCTION slow();
-            CREATE TRIGGER slow AFTER DELETE ON ac_journal EXECUTE FUNCTION slow()
-            """);
-
-        Assert.All(await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.SaveSnapshot("state")))), saved =>
-            Assert.IsType<SaveSnapshotSuccess>(saved));
-        Assert.All(await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.DeleteMessages(1)))), gone =>
-            Assert.IsType<DeleteMessagesSuccess>(gone));
-    }
-
     public Task InitializeAsync() => Task.CompletedTask;
 
     public async Task DisposeAsync() => await _net.DisposeAsync();
 
     private static object? Count(TestNode node, string rows) => new TestStore(node.Node.Store).Execute($"SELECT count(*) FROM {rows}");
 
-    private async Task<TestNode> StartAsync(bool onPostgres)
+    protected async Task<TestNode> StartAsync()
     {
-        var node = _net.Start("ann", onPostgres ? $"{server.Postgres.ConnectionString};Search Path={PostgresServer.NewSchema()}" : null);
+        var node = _net.Start("ann", postgres);
         await node.ServesWithAsync();
         return node;
     }

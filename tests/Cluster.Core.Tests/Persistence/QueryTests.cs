@@ -12,10 +12,14 @@ namespace ActorCluster.Tests.Persistence;
 
 public sealed class QueryTests(ITestOutputHelper output)
 {
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Queries_need_no_settings_and_return_the_applications_events_alone(bool onPostgres)
+    [Fact]
+    public Task Queries_need_no_settings_and_return_the_applications_events_alone() => QueryAsync(onPostgres: false);
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public Task Queries_need_no_settings_and_return_the_applications_events_alone_on_PostgreSQL() => QueryAsync(onPostgres: true);
+
+    private async Task QueryAsync(bool onPostgres)
     {
         using var server = onPostgres ? new PostgresServer() : null;
         await using var net = new TestNet(output);

@@ -5,6 +5,7 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Persistence;
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class StandbyTests(ITestOutputHelper output)
 {
     [Fact]

@@ -31,6 +31,7 @@ public sealed class SqliteWriterTests : StoreWriterTests
     }
 }
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresWriterTests(PostgresWriterTests.Server server) : StoreWriterTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresWriterTests.Server>
 {
     public sealed class Server : IDisposable

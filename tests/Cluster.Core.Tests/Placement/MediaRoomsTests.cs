@@ -3,11 +3,13 @@ using ActorCluster.Placement;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Tests.Placement;
 
 public sealed class SqliteMediaRoomsTests() : MediaRoomsTests(new TestStore());
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresMediaRoomsTests(PostgresMediaRoomsTests.Server server) : MediaRoomsTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresMediaRoomsTests.Server>
 {
     public sealed class Server : IDisposable
@@ -22,7 +24,7 @@ public sealed class PostgresMediaRoomsTests(PostgresMediaRoomsTests.Server serve
 public abstract class MediaRoomsTests : IAsyncDisposable
 {
     private readonly TestStore _store;
-    private readonly HandTime _time = new();
+    private readonly FakeTimeProvider _time = new(DateTimeOffset.UnixEpoch.AddDays(20_000));
     private readonly List<MediaRooms> _open = [];
 
     private protected MediaRoomsTests(TestStore store)
@@ -195,10 +197,5 @@ public abstract class MediaRoomsTests : IAsyncDisposable
     private sealed class FirstOfAll : Random
     {
         public override int Next(int maxValue) => 0;
-    }
-
-    private sealed class HandTime : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => DateTimeOffset.UnixEpoch.AddDays(20_000);
     }
 }

@@ -14,6 +14,7 @@ public sealed class SqliteFileStoreTests : FileStoreTests
     }
 }
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresFileStoreTests(PostgresFileStoreTests.Server server) : FileStoreTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresFileStoreTests.Server>
 {
     public sealed class Server : IDisposable

@@ -14,6 +14,7 @@ public sealed class SqliteOwnRoomsTests : OwnRoomsTests
     }
 }
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresOwnRoomsTests(PostgresOwnRoomsTests.Server server) : OwnRoomsTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresOwnRoomsTests.Server>
 {
     public sealed class Server : IDisposable

@@ -9,6 +9,7 @@ namespace ActorCluster.Tests.Search;
 
 public sealed class SqliteMessageSearchTests() : MessageSearchTests(new TestStore());
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresMessageSearchTests(PostgresOwnRoomsTests.Server server)
     : MessageSearchTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresOwnRoomsTests.Server>;
 

@@ -38,7 +38,7 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
     [Fact]
     public Task Seed_nodes_form_no_second_cluster_and_are_warned_of() => RunAsync(
         null,
-        akka => akka.WithClustering(new Akka.Cluster.Hosting.ClusterOptions { SeedNodes = [$"akka.ssl.tcp://collab@127.0.0.1:{TestCluster.FreePort()}"] }),
+        akka => akka.WithClustering(new Akka.Cluster.Hosting.ClusterOptions { SeedNodes = [$"akka.ssl.tcp://collab@127.0.0.1:{TestPorts.Next()}"] }),
         system =>
         {
             Assert.Empty(Akka.Cluster.Cluster.Get(system).Settings.SeedNodes);
@@ -78,7 +78,7 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
     public void Dispose()
     {
         foreach (var line in _logged) output.WriteLine(line);
-        _folder.Delete(recursive: true);
+        _folder.Remove();
     }
 
     ILogger ILoggerProvider.CreateLogger(string categoryName) => this;
@@ -101,7 +101,7 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
             akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
             {
                 (options.Secret, options.Data, options.Store.Sqlite) = ("only for tests", _folder.FullName, Path.Combine(_folder.FullName, "cluster.db"));
-                (options.Node.Name, options.Node.Link) = ("ann", $"127.0.0.1:{TestCluster.FreePort()}");
+                (options.Node.Name, options.Node.Link) = ("ann", $"127.0.0.1:{TestPorts.Next()}");
             }).WithChatRooms();
             after?.Invoke(akka);
         });

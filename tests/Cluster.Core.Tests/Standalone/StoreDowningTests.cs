@@ -29,6 +29,7 @@ public sealed class StoreDowningTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task Who_has_lost_both_links_and_store_stops_by_itself()
     {
         using var server = new PostgresServer();

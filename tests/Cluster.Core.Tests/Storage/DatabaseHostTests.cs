@@ -11,6 +11,7 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Storage;
 
 /// <summary>Nodes on a PostgreSQL whose hosts and sessions come and go.</summary>
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class DatabaseHostTests(ITestOutputHelper output)
 {
     /// <summary>Longer than Npgsql remembers that a host is down, and than a node may be silent.</summary>

@@ -6,6 +6,7 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Storage;
 
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class MigrationTests(ITestOutputHelper output)
 {
     [Fact]

@@ -55,7 +55,7 @@ internal sealed class TestStore : IDisposable
     {
         if (_folder is null) return;
         using (var connection = new SqliteConnection(Address.ConnectionString)) SqliteConnection.ClearPool(connection);
-        _folder.Delete(recursive: true);
+        _folder.Remove();
     }
 
     private void Prepare()

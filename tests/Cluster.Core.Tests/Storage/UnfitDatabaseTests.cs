@@ -13,6 +13,7 @@ public sealed class UnfitDatabaseTests(ITestOutputHelper output)
     private const string Latin1 = "CREATE DATABASE narrow ENCODING 'LATIN1' TEMPLATE template0";
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task A_new_database_that_cannot_hold_every_name_is_refused()
     {
         using var server = new PostgresServer();
@@ -24,6 +25,7 @@ public sealed class UnfitDatabaseTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task One_that_is_in_use_opens_with_a_warning_and_rejects_such_a_name_for_good()
     {
         using var server = new PostgresServer();

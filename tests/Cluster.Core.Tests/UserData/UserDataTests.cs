@@ -22,10 +22,14 @@ public sealed class UserDataTests(ITestOutputHelper output)
     private static readonly string s_private = RoomName.Private("x8Fq");
     private static readonly string s_direct = RoomName.Direct("eve", "bob");
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task An_export_has_all_of_a_user_and_an_erasure_leaves_none_of_it(bool onPostgres)
+    [Fact]
+    public Task An_export_has_all_of_a_user_and_an_erasure_leaves_none_of_it() => ExportAndEraseAsync(onPostgres: false);
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public Task An_export_has_all_of_a_user_and_an_erasure_leaves_none_of_it_on_PostgreSQL() => ExportAndEraseAsync(onPostgres: true);
+
+    private async Task ExportAndEraseAsync(bool onPostgres)
     {
         using var server = onPostgres ? new PostgresServer() : null;
         await using var net = Net();

@@ -73,6 +73,7 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_guest_is_out_when_the_link_expires()
     {
         await using var lea = await ChatUser.ConnectAsync("lea", server.Node.Url);

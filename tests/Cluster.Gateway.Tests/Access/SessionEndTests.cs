@@ -7,6 +7,7 @@ public sealed class SessionEndTests : IDisposable
     private readonly TempFolder _folder = new();
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_connection_is_closed_when_its_credentials_expire()
     {
         await using var node = await RealNode.StartAsync(_folder);

@@ -128,7 +128,8 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
 
     [Theory]
     [InlineData("Lou", 4, false)]
-    [InlineData("Signed out of the stream", 3_600, true)] // Other tests share the application, and must not use this name.
+    [InlineData("Signed out of the stream", 3_600, true)]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_stream_ends_with_its_sign_in(string user, int seconds, bool isDisconnected)
     {
         await app.Get<IChatRooms>().JoinAsync("ending", user);

@@ -35,7 +35,7 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
     public async Task A_client_that_came_by_another_name_is_not_told_addresses_that_nobody_has_configured()
     {
         using var socket = new System.Net.WebSockets.ClientWebSocket();
-        socket.Options.SetRequestHeader("Authorization", $"Bearer {app.Token("Pia")}");
+        socket.Options.SetRequestHeader("Authorization", $"Bearer {app.Token("Paz")}");
         socket.Options.SetRequestHeader("Host", $"chat.example.com:{app.Url().Port}");
         await socket.ConnectAsync(new Uri($"ws://{app.Url().Authority}/ws"), default);
         await socket.SendAsync("""{"op":"hello","v":1}"""u8.ToArray(), System.Net.WebSockets.WebSocketMessageType.Text, true, default);
@@ -55,7 +55,7 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
     [InlineData("nameless", "UserIdClaim")]
     public async Task A_browser_is_told_why_it_is_turned_away(string token, string reason)
     {
-        await using var client = await app.BrowserAsync(TokenOf(token, "Uma"));
+        await using var client = await app.BrowserAsync(TokenOf(token, "Ulf"));
 
         Assert.Equal(("bye", "NoUser"), ((string?)client.Welcome!["op"], (string?)client.Welcome["code"]));
         Assert.Contains(reason, (string)client.Welcome["message"]!, StringComparison.Ordinal);
@@ -76,6 +76,7 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task Only_a_renewed_connection_outlives_its_first_token()
     {
         await using var renewed = await app.BrowserAsync(app.Token("Wes", TimeSpan.FromSeconds(4)));
@@ -87,6 +88,7 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task The_client_library_outlives_its_tokens_on_one_connection()
     {
         var (issued, changes) = (0, new ConcurrentQueue<Client.ConnectionChange>());

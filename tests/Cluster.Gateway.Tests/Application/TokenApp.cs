@@ -31,6 +31,7 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
 {
     private readonly TempFolder _folder = new();
     private readonly List<WebApplication> _nodes = [];
+    private readonly ConcurrentDictionary<string, string> _testOfUser = [];
     private readonly Lazy<Task> _started;
 
     public TokenApp() => _started = new(async () =>
@@ -52,8 +53,11 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
     internal T Get<T>()
         where T : notnull => _nodes[0].Services.GetRequiredService<T>();
 
+    /// <summary>A user belongs to the first test that asks for a token: tests run at once, and one may sign its users out.</summary>
     internal string Token(string user, TimeSpan? lasts = null, params Claim[] more)
     {
+        if (TestContext.Current.TestMethod?.MethodName is { } test)
+            Assert.True(_testOfUser.GetOrAdd(user, test) == test, $"The user {user} belongs to the test {_testOfUser[user]}. Choose another name.");
         var principal = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.NameIdentifier, user), .. more], "test"));
         var properties = new AuthenticationProperties { ExpiresUtc = DateTimeOffset.UtcNow + (lasts ?? TimeSpan.FromHours(1)) };
         var scheme = BearerTokenDefaults.AuthenticationScheme;
@@ -109,7 +113,7 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
     {
         var home = Directory.CreateDirectory(_folder.At(name)).FullName;
         var builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions { ContentRootPath = home });
-        builder.WebHost.UseUrls($"http://127.0.0.1:{RealNode.FreePort()}");
+        builder.WebHost.UseUrls($"http://127.0.0.1:{TestPorts.Next()}");
         builder.Logging.ClearProviders().AddProvider(this).SetMinimumLevel(LogLevel.Trace);
         builder.Services.AddAuthentication().AddBearerToken();
         builder.Services.AddAuthorization();

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Builder;
 
 namespace ActorCluster.Gateway.Tests;
 
-public class EndpointTests(SharedNode shared)
+public class EndpointTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     [Fact]
     public async Task A_serving_node_is_live_and_ready()

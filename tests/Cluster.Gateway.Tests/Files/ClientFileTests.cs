@@ -4,7 +4,7 @@ using ActorCluster.Client;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>Files by the .NET client.</summary>
-public class ClientFileTests(SharedNode shared)
+public class ClientFileTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private readonly string _room = $"{Guid.NewGuid():N}";
     private readonly string _ann = $"ann-{Guid.NewGuid():N}";

@@ -8,7 +8,7 @@ using static ActorCluster.Gateway.Tests.Frames;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>Files on their way to rooms and from them, as HTTP shows them.</summary>
-public sealed class FileTests(SharedNode shared) : IDisposable
+public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, IDisposable
 {
     private static readonly byte[] s_png = [0x89, (byte)'P', (byte)'N', (byte)'G', 0x0D, 0x0A, 0x1A, 0x0A, .. new byte[40]];
 

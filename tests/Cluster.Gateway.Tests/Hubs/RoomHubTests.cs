@@ -125,7 +125,8 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
     [Theory]
     [InlineData("Uma", HttpTransportType.WebSockets, 4, "reconnecting")]
     [InlineData("Val", HttpTransportType.LongPolling, 4, "reconnecting")]
-    [InlineData("Signed out of the hub", HttpTransportType.WebSockets, 3_600, "closed")] // Other tests share the application, and must not use this name.
+    [InlineData("Signed out of the hub", HttpTransportType.WebSockets, 3_600, "closed")]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_connection_ends_with_its_sign_in(string user, HttpTransportType transport, int seconds, string expected)
     {
         await (await ConnectAsync("Warm", 1, transport)).DisposeAsync(); // A process's first connection may take longer than the token lasts.

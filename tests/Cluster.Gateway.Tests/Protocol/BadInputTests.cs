@@ -6,7 +6,7 @@ using static ActorCluster.Gateway.Tests.Frames;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>Whatever one connection sends, it is told what was wrong and how to mend it, and nobody else notices.</summary>
-public class BadInputTests(SharedNode shared)
+public class BadInputTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     [Fact]
     public async Task Garbage_is_answered_frame_by_frame_and_the_tenth_ends_the_connection()

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>The gateway's half of the conformance vectors.</summary>
-public class GatewayVectorTests(SharedNode shared)
+public class GatewayVectorTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private static readonly JsonArray Frames = JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Vectors, "server-frames.json")))!.AsArray();
 

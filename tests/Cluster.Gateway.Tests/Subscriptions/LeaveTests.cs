@@ -5,7 +5,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>Joins and leaves: answered in their order, and streams that end where they should.</summary>
-public class LeaveTests(SharedNode shared)
+public class LeaveTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private readonly string _room = Guid.NewGuid().ToString("N");
 

@@ -1,7 +1,7 @@
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>A client that comes back goes on where it stood.</summary>
-public class ResumeTests(SharedNode shared)
+public class ResumeTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private readonly string _room = Guid.NewGuid().ToString("N");
 

@@ -21,6 +21,7 @@ public sealed class RoomRelayTests : IDisposable
     public void Dispose() => _relays.Dispose();
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_subscription_that_is_lost_is_soon_asked_for_again()
     {
         _host.FollowsToLose = 2;

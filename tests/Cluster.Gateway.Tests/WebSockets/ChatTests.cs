@@ -3,7 +3,7 @@ using ActorCluster.Client;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>Chat from end to end: the real client, a real socket, one node.</summary>
-public class ChatTests(SharedNode shared)
+public class ChatTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private readonly string _room = Guid.NewGuid().ToString("N");
 

@@ -5,7 +5,7 @@ using static ActorCluster.Gateway.Tests.Frames;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>Conferences from end to end: the real client, a real socket, one node.</summary>
-public class ConferenceTests(SharedNode shared)
+public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private readonly string _name = Guid.NewGuid().ToString("N");
 

@@ -5,7 +5,7 @@ using static ActorCluster.Gateway.Tests.Frames;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>Pages of what was said: whole, bounded, and marked where they may not be the newest.</summary>
-public class HistoryTests(SharedNode shared)
+public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private readonly string _room = Guid.NewGuid().ToString("N");
 

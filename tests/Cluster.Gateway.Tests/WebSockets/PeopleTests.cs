@@ -5,7 +5,7 @@ using static ActorCluster.Gateway.Tests.Frames;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>What people say of themselves, and what one finds of what they said, through clients.</summary>
-public class PeopleTests(SharedNode shared)
+public class PeopleTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private readonly string _ann = $"ann-{Guid.NewGuid():N}";
     private readonly string _bob = $"bob-{Guid.NewGuid():N}";

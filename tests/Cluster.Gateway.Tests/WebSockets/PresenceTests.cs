@@ -4,7 +4,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>Who is online, and how the coming and going of many is told.</summary>
-public class PresenceTests(SharedNode shared)
+public class PresenceTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private readonly string _room = Guid.NewGuid().ToString("N");
 

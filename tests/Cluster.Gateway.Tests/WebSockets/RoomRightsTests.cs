@@ -4,7 +4,7 @@ using static ActorCluster.Gateway.Tests.Frames;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>Rooms with owners, invitations and changed messages, as a client's frames show them.</summary>
-public class RoomRightsTests(SharedNode shared)
+public class RoomRightsTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private readonly string _room = $"\"room\":\"{Guid.NewGuid():N}\"";
     private readonly string _private = $"\"private\":\"{Guid.NewGuid():N}\"";

@@ -7,7 +7,8 @@ using ActorCluster.Client;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>A client far away, as by satellite.</summary>
-public class SlowLinkTests(SharedNode shared)
+[Trait(Needs.Name, Needs.Time)]
+public class SlowLinkTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private static readonly TimeSpan RoundTrip = TimeSpan.FromSeconds(1.5);
 

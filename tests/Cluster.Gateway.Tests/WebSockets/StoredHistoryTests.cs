@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ActorCluster.Client;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Gateway.Tests;
 
@@ -92,14 +93,19 @@ public sealed class StoredHistoryTests : IDisposable
         }
 
         _folder.Execute("UPDATE ac_journal SET created = created - 400 * 864000000000");
-        await using var later = await RealNode.StartAsync(_folder);
+        var clock = new FakeTimeProvider(DateTimeOffset.UtcNow);
+        await using var later = await RealNode.StartAsync(_folder, clock: clock);
         await using var client = await RawClient.GreetAsync(later.Url, "lea");
 
         Assert.Empty((await client.AskAsync(1, "\"cmd\":\"history\",\"room\":\"visited\",\"after\":0,\"limit\":9"))["items"]!.AsArray());
         Assert.Empty((await client.AskAsync(2, "\"cmd\":\"search\",\"text\":\"old\",\"limit\":9"))["found"]!.AsArray());
         Assert.Equal("NoSuchFile", (string?)(await client.AskAsync(3, $"\"cmd\":\"file\",\"room\":\"visited\",\"file\":\"{file}\""))["code"]);
         const string Left = "SELECT (SELECT count(*) FROM ac_journal WHERE instr(message, 'old words') OR NOT deleted) + (SELECT count(*) FROM ac_file)";
-        await Eventually.IsAsync("no old row is left", () => _folder.Execute(Left) is 0L, () => $"{_folder.Execute(Left)} rows", TimeSpan.FromSeconds(90));
+        await Eventually.IsAsync("no old row is left", () =>
+        {
+            clock.Advance(TimeSpan.FromSeconds(1));
+            return _folder.Execute(Left) is 0L;
+        }, () => $"{_folder.Execute(Left)} rows");
 
         Assert.Equal(4, (long)(await client.AskAsync(4, "\"cmd\":\"say\",\"room\":\"quiet\",\"text\":\"new words\""))["seq"]!);
         await using var kim = await RawClient.GreetAsync(later.Url, "kim");

@@ -1,5 +1,6 @@
 using ActorCluster.Demo.Checking;
 using ActorCluster.Demo.Histories;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.MultiNode.Tests.Demo;
 
@@ -345,7 +346,7 @@ public class HistoryCheckerTests
     [InlineData(false)]
     public void A_stream_is_behind_from_the_first_knowledge_of_a_row_be_it_an_answer_or_a_delivery(bool answered)
     {
-        var clock = new ManualClock();
+        var clock = new FakeTimeProvider();
         var observed = new ObservedRows(clock);
         var (ann, bob) = (new ClientHistory("ann", observed), new ClientHistory("bob", observed));
         var place = ann.Send(Room, "hi");
@@ -375,16 +376,5 @@ public class HistoryCheckerTests
                 Assert.Equal(numbers.Where(n => n is >= 20 and <= 40).DefaultIfEmpty().Max(), ranges.LastIn(20, 40));
             }
         }
-    }
-
-    private sealed class ManualClock : TimeProvider
-    {
-        private long _ticks;
-
-        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
-
-        public override long GetTimestamp() => _ticks;
-
-        public void Advance(TimeSpan time) => _ticks += time.Ticks;
     }
 }

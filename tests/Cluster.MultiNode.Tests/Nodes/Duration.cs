@@ -1,6 +1,6 @@
 namespace ActorCluster.MultiNode.Tests.Nodes;
 
-/// <summary>The trait of tests that only <c>./test.sh --long</c> runs, so that the others take less than half an hour on two cores.</summary>
+/// <summary>The trait of tests that only <c>./test.sh --long</c> runs, so that CI stays short.</summary>
 internal static class Duration
 {
     public const string Name = "Duration";

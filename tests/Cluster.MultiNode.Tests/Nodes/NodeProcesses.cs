@@ -1,5 +1,5 @@
 namespace ActorCluster.MultiNode.Tests.Nodes;
 
-/// <summary>All tests that start processes: one after another, since they share two cores and a range of ports.</summary>
+/// <summary>All tests that start processes: one after another, since each keeps two cores busy at times.</summary>
 [CollectionDefinition(nameof(NodeProcesses), DisableParallelization = true)]
 public sealed class NodeProcesses;

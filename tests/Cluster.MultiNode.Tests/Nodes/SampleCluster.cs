@@ -1,5 +1,4 @@
 using System.Globalization;
-using ActorCluster.Demo.Nodes;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.MultiNode.Tests.Nodes;
@@ -8,8 +7,6 @@ namespace ActorCluster.MultiNode.Tests.Nodes;
 internal sealed class SampleCluster : IAsyncDisposable
 {
     public const string Secret = "the secret of the tests";
-    private const int FirstClientPort = 8380;
-    private const int FirstLinkPort = 9380;
     private static readonly TimeSpan ReadyLimit = TimeSpan.FromSeconds(60);
 
     private readonly List<SampleNode> _all = [];
@@ -37,7 +34,7 @@ internal sealed class SampleCluster : IAsyncDisposable
     /// <summary>Another node, not started. Arguments given later win over the usual ones; null leaves one out.</summary>
     public SampleNode Add(string name, params string?[] with)
     {
-        var (clients, link) = (Free(FirstClientPort), Free(FirstLinkPort));
+        var (clients, link) = (TestPorts.Next(), TestPorts.Next());
         var log = string.Create(CultureInfo.InvariantCulture, $"{name}.{_all.Count + 1}.log");
         var node = new SampleNode(name, new Uri(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{clients}")), link, Folder.At(log), [.. Arguments(name, clients, link, with)]);
         _all.Add(node);
@@ -100,8 +97,6 @@ internal sealed class SampleCluster : IAsyncDisposable
         foreach (var node in _all) await node.DisposeAsync();
         Folder.Dispose();
     }
-
-    private int Free(int first) => FreePorts.From(first, _all.Count + 1).First(p => _all.All(n => n.LinkPort != p && n.Clients.Port != p));
 
     /// <summary>A write begins and ends with its turn, for which journals wait although SQLite's own lock is free.</summary>
     private async Task<bool> GetsTurnAsync()

@@ -100,13 +100,18 @@ internal sealed class SampleNode(string name, Uri clients, int linkPort, string 
         await Process.WaitAsync(limit) is { } code ? code : throw new TimeoutException($"{name} was expected to exit within {limit.TotalSeconds} s. {await DescribeAsync()}");
 
     /// <summary>SIGTERM; returns the exit code.</summary>
-    public async Task<int?> StopAsync() => await Process.StopAsync(TimeSpan.FromSeconds(60));
+    public Task<int?> StopAsync()
+    {
+        Needs.Use(Needs.Linux);
+        return Process.StopAsync(TimeSpan.FromSeconds(60));
+    }
 
     public Task KillAsync() => Process.KillAsync();
 
     /// <summary>SIGSTOP; returns when the kernel has stopped it. Where in its work, nobody knows: see <see cref="SampleCluster.PauseAsync"/>.</summary>
     public Task PauseAsync()
     {
+        Needs.Use(Needs.Linux);
         Process.Signal(SigStop);
         var state = string.Create(CultureInfo.InvariantCulture, $"/proc/{Process.Id}/stat");
         return Await.UntilAsync($"{name} is stopped", TimeSpan.FromSeconds(5), () => Task.FromResult(File.ReadAllText(state).Split(") ")[^1][0] == 'T'), () => Task.FromResult(File.ReadAllText(state)));

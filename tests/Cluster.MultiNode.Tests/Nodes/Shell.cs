@@ -19,6 +19,7 @@ internal static class Shell
 
     public static async Task<(int Code, string Output)> TryAsync(string script)
     {
+        Needs.Use(Needs.Linux);
         using var process = Process.Start(new ProcessStartInfo("sh", ["-ec", script]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
         var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.WaitForExitAsync();

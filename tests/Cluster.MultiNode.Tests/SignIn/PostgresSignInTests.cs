@@ -5,6 +5,7 @@ using ActorCluster.Tests.Shared;
 namespace ActorCluster.MultiNode.Tests.SignIn;
 
 /// <summary>Accounts in a PostgreSQL database.</summary>
+[Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresSignInTests
 {
     [Fact]

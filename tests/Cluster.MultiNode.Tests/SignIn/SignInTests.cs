@@ -3,6 +3,7 @@ using System.Text;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Sample.SignIn;
 using ActorCluster.Storage;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.MultiNode.Tests.SignIn;
 
@@ -168,17 +169,17 @@ public sealed class SignInTests : IDisposable
     [Fact]
     public async Task Pages_that_load_do_not_each_ask_the_database_whether_there_is_an_admin()
     {
-        var time = new StoppedTime();
+        var time = new FakeTimeProvider(DateTimeOffset.UtcNow);
         await using var asked = await SignInServer.StartAsync(_folder, time);
         await using var other = await SignInServer.StartAsync(_folder);
         Assert.True(await OffersCodeAsync());
         await _browser.OrderAsync(other, "register", "ann", Password, $",\"code\":\"{other.Code}\"");
         Assert.True(await OffersCodeAsync());
-        time.Pass(FirstAdminWatch.AgeMax);
+        time.Advance(FirstAdminWatch.AgeMax);
         Assert.False(await OffersCodeAsync());
 
         using (var db = new SampleStore(StoreLocation.OfFile(_folder.At("cluster.db"))).Open()) Assert.Equal(1, db.Run("DELETE FROM sample_first_admin"));
-        time.Pass(FirstAdminWatch.AgeMax);
+        time.Advance(FirstAdminWatch.AgeMax);
         Assert.False(await OffersCodeAsync());
 
         async Task<bool> OffersCodeAsync()
@@ -193,16 +194,5 @@ public sealed class SignInTests : IDisposable
     {
         using var answer = await browser.SendAsync(HttpMethod.Get, new Uri(server.Url, "/for-operators" + query));
         return answer.StatusCode;
-    }
-
-    private sealed class StoppedTime : TimeProvider
-    {
-        private long _now;
-
-        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
-
-        public override long GetTimestamp() => _now;
-
-        public void Pass(TimeSpan time) => _now += time.Ticks;
     }
 }

@@ -1,18 +1,15 @@
 using ActorCluster.Sample.SignIn;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.MultiNode.Tests.SignIn;
 
 /// <summary>Whoever fails too often waits.</summary>
-public sealed class ThrottleTests : TimeProvider
+public sealed class ThrottleTests
 {
+    private readonly FakeTimeProvider _clock = new();
     private readonly Throttle _throttle;
-    private long _now;
 
-    public ThrottleTests() => _throttle = new(this);
-
-    public override long TimestampFrequency => 1;
-
-    public override long GetTimestamp() => _now;
+    public ThrottleTests() => _throttle = new(_clock);
 
     [Fact]
     public void The_sixth_try_for_a_name_within_a_minute_waits_until_the_minute_is_over()
@@ -21,11 +18,11 @@ public sealed class ThrottleTests : TimeProvider
         {
             Assert.Equal(TimeSpan.Zero, _throttle.WaitOf("here", "ann"));
             _throttle.Fail("here", "ann");
-            _now += 5;
+            _clock.Advance(TimeSpan.FromSeconds(5));
         }
         Assert.Equal(TimeSpan.FromSeconds(35), _throttle.WaitOf("here", "ann"));
         Assert.Equal((TimeSpan.Zero, TimeSpan.Zero), (_throttle.WaitOf("here", "bob"), _throttle.WaitOf("there", "ann")));
-        _now += 35;
+        _clock.Advance(TimeSpan.FromSeconds(35));
         Assert.Equal(TimeSpan.Zero, _throttle.WaitOf("here", "ann"));
         _throttle.Fail("here", "ann");
         Assert.Equal(TimeSpan.Zero, _throttle.WaitOf("here", "ann"));

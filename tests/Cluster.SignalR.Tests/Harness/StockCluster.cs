@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Threading.Channels;
 using ActorCluster.Tests.Shared;
 using Akka.Cluster.Hosting;
@@ -48,7 +46,7 @@ internal sealed class StockNode : IAsyncDisposable, IUserIdProvider
 {
     public StockNode(StockNode? seed, bool hasBackplane, bool joins = true)
     {
-        var port = FreePort();
+        var port = TestPorts.Next();
         Link = new TcpRelay(port);
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
@@ -96,13 +94,6 @@ internal sealed class StockNode : IAsyncDisposable, IUserIdProvider
         await App.StopAsync();
         await App.DisposeAsync();
         Link.Dispose();
-    }
-
-    private static int FreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 }
 

@@ -63,7 +63,7 @@ internal sealed class FakeJanus : IAsyncDisposable
     {
         await _stop.CancelAsync();
         Die();
-        _folder.Delete(recursive: true);
+        _folder.Remove();
     }
 
     private async Task AcceptAsync(Socket listener, bool isClient)

@@ -143,6 +143,7 @@ public sealed class JanusProtocolTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_silent_Janus_is_unhealthy_within_3_s_and_costs_no_room()
     {
         _janus.Script = (_, _) => [];

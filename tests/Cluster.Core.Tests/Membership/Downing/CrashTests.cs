@@ -7,6 +7,7 @@ namespace ActorCluster.Tests.Membership;
 public sealed class CrashTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task The_rooms_of_a_killed_node_answer_soon_and_it_may_come_back_on_its_port_at_any_time()
     {
         await using var net = new TestNet(output);

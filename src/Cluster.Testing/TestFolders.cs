@@ -1,0 +1,18 @@
+namespace ActorCluster.Testing;
+
+/// <summary>The temporary folders of tests.</summary>
+internal static class TestFolders
+{
+    /// <summary>Removes a folder with all that it holds.</summary>
+    public static void Remove(this DirectoryInfo folder)
+    {
+        try
+        {
+            folder.Delete(recursive: true);
+        }
+        catch (Exception cause) when (OperatingSystem.IsWindows() && cause is (IOException or UnauthorizedAccessException))
+        {
+            // Windows cannot delete a file that a pooled SQLite connection or a virus scanner has open. That must not fail the test.
+        }
+    }
+}

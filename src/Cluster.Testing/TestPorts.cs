@@ -1,0 +1,65 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace ActorCluster.Testing;
+
+/// <summary>Ports for servers that cannot bind port 0, because others must know the port first or it must outlast a restart. Thread-safe.</summary>
+/// <remarks>
+/// A port that the system chose and that was then released may go to any socket, an outgoing one too. These ports lie below those that Linux,
+/// macOS and Windows choose. Each process owns a block of them for as long as it lives, by holding the block's first port for UDP.
+/// </remarks>
+internal static class TestPorts
+{
+    private const int First = 20_000;
+    private const int BlockSize = 500;
+    private const int Blocks = 24;
+
+    private static readonly Lazy<UdpClient> s_block = new(ReserveBlock);
+    private static int s_taken;
+
+    /// <summary>A port on which nobody listens. It is not returned again before the rest of the block.</summary>
+    /// <exception cref="InvalidOperationException">No port is free.</exception>
+    public static int Next()
+    {
+        var start = ((IPEndPoint)s_block.Value.Client.LocalEndPoint!).Port;
+        for (var tries = 1; tries < BlockSize; tries++)
+        {
+            var port = start + 1 + (Interlocked.Increment(ref s_taken) % (BlockSize - 1));
+            if (IsFree(port)) return port;
+        }
+
+        throw new InvalidOperationException($"All ports from {start} to {start + BlockSize - 1} are in use. Run fewer nodes at once.");
+    }
+
+    private static UdpClient ReserveBlock()
+    {
+        for (var block = 0; block < Blocks; block++)
+        {
+            try
+            {
+                return new UdpClient(new IPEndPoint(IPAddress.Loopback, First + (block * BlockSize)));
+            }
+            catch (SocketException)
+            {
+                // Another process owns this block.
+            }
+        }
+
+        throw new InvalidOperationException($"{Blocks} other processes have reserved the ports from {First} on. Run fewer test processes at once.");
+    }
+
+    /// <remarks>It binds without listening, so that a node which dials this port is never answered by the probe.</remarks>
+    private static bool IsFree(int port)
+    {
+        using var probe = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            probe.Bind(new IPEndPoint(IPAddress.Loopback, port));
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
+}
