@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# Checks the C# code: the analysers, with warnings as errors, and dotnet format. Needs only the .NET SDK, and ends with "N passed, N failed".
+set -u
+cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 2
+export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_TieredPGO=0
+passed=0 failed=0
+
+check() { # name, command
+  if "${@:2}"; then echo "ok $1"; passed=$((passed + 1)); else echo "failed $1"; failed=$((failed + 1)); fi
+}
+
+# In Debug, so that tests can run from the Release folders meanwhile. With a compiler process of its own, which has this script's priority.
+check "the analysers" dotnet build ActorCluster.sln -c Debug -v quiet --nologo -m:1 -nodeReuse:false -p:SharedCompilationId="actorcluster-lint-$(id -u)"
+check "white space; run: dotnet format ActorCluster.sln" dotnet format whitespace . --folder --exclude classic node_modules --verify-no-changes
+check "the order of usings; run: dotnet format ActorCluster.sln" \
+  dotnet format style ActorCluster.sln --no-restore --verify-no-changes --diagnostics IMPORTS
+
+echo "$passed passed, $failed failed"
+[ "$failed" = 0 ]
