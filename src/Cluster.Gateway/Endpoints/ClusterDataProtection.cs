@@ -15,7 +15,10 @@ public static class ClusterDataProtection
     /// Keeps the keys of ASP.NET Core Data Protection in the cluster's database, encrypted with <c>Cluster:Secret</c>. Without
     /// shared keys, a cookie or bearer token of one machine is rejected by the others, and clients cannot fail over.
     /// </summary>
-    /// <remarks>What earlier keys have protected can no longer be read, so users sign in again. JSON Web Tokens do not need this.</remarks>
+    /// <remarks>
+    /// What earlier keys have protected can no longer be read, so users sign in again. JSON Web Tokens do not need this.
+    /// A key or a revocation of <see cref="IKeyManager"/> is stored or the call throws, and other nodes follow in about a second.
+    /// </remarks>
     public static IDataProtectionBuilder PersistKeysToCluster(this IDataProtectionBuilder builder)
     {
         ArgumentNullException.ThrowIfNull(builder);
@@ -27,7 +30,7 @@ public static class ClusterDataProtection
             if (options.ApplicationDiscriminator is not { } name || name.TrimEnd('/', '\\') == host.ContentRootPath.TrimEnd('/', '\\'))
                 options.ApplicationDiscriminator = host.ApplicationName;
         });
-        KeyRepository.ReadOnFirstUse(builder.Services);
+        SharedKeyRing.AddTo(builder.Services);
         return builder;
     }
 

@@ -82,7 +82,7 @@ internal static class SignInSetup
         services.AddDataProtection().SetApplicationName("ActorCluster.Sample"); // By default each folder that a server is started in has cookies of its own.
         services.AddOptions<KeyManagementOptions>().Configure<SampleStore, SecretBox>((keys, store, box) =>
             new KeyRepository(() => store.Address, "sample_key", new(box)).UseIn(keys));
-        KeyRepository.ReadOnFirstUse(services);
+        SharedKeyRing.AddTo(services);
     }
 
     private static Task Refuse(RedirectContext<CookieAuthenticationOptions> context, int status)

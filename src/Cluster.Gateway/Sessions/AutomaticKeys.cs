@@ -1,0 +1,33 @@
+using Microsoft.AspNetCore.DataProtection.KeyManagement;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>The key manager as the framework's key ring sees it: nodes that need a new key at the same time agree on one.</summary>
+/// <remarks>
+/// Nodes of 0.2.1 and older read the keys once a day, and would reject the tokens of a second key until then. The application's
+/// own calls of <see cref="IKeyManager"/> do not pass through here.
+/// </remarks>
+internal sealed class AutomaticKeys(IKeyManager manager, KeyRepository repository) : IKeyManager
+{
+    public IKey CreateNewKey(DateTimeOffset activationDate, DateTimeOffset expirationDate)
+    {
+        for (var attempt = 0; attempt < KeyRepository.AttemptsMax; attempt++)
+        {
+            var last = repository.LastNumber();
+            if (KeyRules.Equivalent(manager.GetAllKeys(), activationDate) is { } existing) return existing;
+            // Each key would be revoked from the start, and make every node create another.
+            if (repository.GetAllElements().Max(KeyRules.RevokesAllBefore) is { } date && date > DateTimeOffset.UtcNow)
+                throw new InvalidOperationException($"All keys are revoked until {date:u}, which this node's clock has not reached.");
+            if (KeyRepository.TryStoreAfter(last, () => manager.CreateNewKey(activationDate, expirationDate)) is { } created) return created;
+        }
+        throw new IOException("No key was created, because other nodes were writing keys.");
+    }
+
+    public IReadOnlyCollection<IKey> GetAllKeys() => manager.GetAllKeys();
+
+    public CancellationToken GetCacheExpirationToken() => manager.GetCacheExpirationToken();
+
+    public void RevokeKey(Guid keyId, string? reason = null) => manager.RevokeKey(keyId, reason);
+
+    public void RevokeAllKeys(DateTimeOffset revocationDate, string? reason = null) => manager.RevokeAllKeys(revocationDate, reason);
+}
