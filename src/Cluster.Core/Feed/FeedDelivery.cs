@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Controller;
+using ActorCluster.Notifications;
 using ActorCluster.Rooms;
 using Microsoft.Extensions.Logging;
 
@@ -17,6 +18,7 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     private static readonly TimeSpan s_freshFor = TimeSpan.FromSeconds(1);
 
     private readonly ApplicationCalls _calls = new(services, setup.Options.Timeout, setup.Options.Concurrency + AbandonedCallsMax);
+    private readonly ReceiverPause _receiver = new();
 
     public string? Warning { get; set; }
 
@@ -31,6 +33,7 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
         for (var failures = 1; ; failures++)
         {
             cancel.ThrowIfCancellationRequested();
+            await _receiver.WaitAsync(cancel).ConfigureAwait(false);
             if (term.IsOver) await Task.Delay(Timeout.Infinite, cancel).ConfigureAwait(false);
             try
             {
@@ -40,7 +43,8 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
             }
             catch (Exception cause) when (!cancel.IsCancellationRequested)
             {
-                Report(cause, isLasting: failures >= FailuresBeforeWarning);
+                _receiver.Note(cause);
+                Report(cause, isLasting: failures >= FailuresBeforeWarning || _receiver.Left > RestartPause.Longest);
                 pauses ??= new RestartPause(TimeSpan.FromMilliseconds(250));
                 await Task.Delay(pauses.After(TimeSpan.Zero), cancel).ConfigureAwait(false);
             }

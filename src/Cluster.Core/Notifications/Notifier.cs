@@ -22,6 +22,7 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
     private static readonly TimeSpan WorthTellingFor = TimeSpan.FromDays(7);
 
     private readonly ConcurrentDictionary<string, string> _failures = new();
+    private readonly ConcurrentDictionary<IChannel, ReceiverPause> _pauses = new();
     private readonly List<IChannel> _channels =
     [
         .. options.Mail.To.Length > 0 ? [new MailChannel(options.Mail)] : Array.Empty<IChannel>(),
@@ -100,8 +101,10 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
     private async Task InsistAsync(IChannel channel, List<ClusterEvent> events, CancellationToken stop)
     {
         var id = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', events.Select(e => e.Id)))), 0, 16);
+        var receiver = _pauses.GetOrAdd(channel, _ => new ReceiverPause());
         for (; time.GetUtcNow() - events[^1].At < WorthTellingFor; await Task.Delay(options.Pause, stop).ConfigureAwait(false))
         {
+            await receiver.WaitAsync(stop).ConfigureAwait(false);
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
             limit.CancelAfter(SentWithin);
             try
@@ -112,6 +115,7 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
             }
             catch (Exception cause) when (!stop.IsCancellationRequested)
             {
+                receiver.Note(cause);
                 _failures[channel.Name] = limit.IsCancellationRequested ? $"no answer within {SentWithin}" : OneLine.Of(cause.Message, 200);
             }
         }

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Sockets;
 
 namespace ActorCluster.Membership;
@@ -6,20 +5,8 @@ namespace ActorCluster.Membership;
 /// <summary>Asks a witness once.</summary>
 internal static class WitnessCall
 {
-    private const int KilobytesMax = 64;
     private static readonly TimeSpan Within = TimeSpan.FromSeconds(5);
-
-    /// <summary>For addresses out of the configuration: no redirects, no proxy, nothing link-local.</summary>
-    public static readonly HttpClient Http = new(new SocketsHttpHandler
-    {
-        AllowAutoRedirect = false,
-        UseProxy = false,
-        UseCookies = false,
-        ConnectTimeout = Within,
-        MaxResponseHeadersLength = KilobytesMax,
-        MaxResponseDrainSize = KilobytesMax * 1024,
-        ConnectCallback = async (to, cancel) => new NetworkStream(await ConnectAsync(to.DnsEndPoint.Host, to.DnsEndPoint.Port, cancel).ConfigureAwait(false), ownsSocket: true),
-    });
+    private static readonly HttpClient Http = Outbound.Client(Within);
 
     /// <summary>Whether it counts, and what came of it in words of ours: nothing that a witness sends reaches a log.</summary>
     public static async Task<(bool IsSeen, string Answer)> AskAsync(string witness, CancellationToken stop)
@@ -34,7 +21,7 @@ internal static class WitnessCall
             if (url.IsFile) return await Task.Run(() => Path.Exists(url.LocalPath), stop).ConfigureAwait(false) ? (true, "it is there") : (false, "it is not there");
             if (url.Scheme == "tcp")
             {
-                using var connection = await ConnectAsync(url.IdnHost, url.Port, limit.Token).ConfigureAwait(false);
+                using var connection = await Outbound.ConnectAsync(url.IdnHost, url.Port, limit.Token).ConfigureAwait(false);
                 return (true, "connected");
             }
             using var answer = await Http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, limit.Token).ConfigureAwait(false);
@@ -48,24 +35,6 @@ internal static class WitnessCall
                 HttpRequestException { HttpRequestError: not (HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError) } http => $"no proper answer ({http.HttpRequestError})",
                 _ => cause.Message,
             });
-        }
-    }
-
-    /// <summary>To the very addresses that were looked at: a name may stand for others a moment later.</summary>
-    private static async Task<Socket> ConnectAsync(string host, int port, CancellationToken cancel)
-    {
-        var addresses = Array.FindAll(await Dns.GetHostAddressesAsync(host, cancel).ConfigureAwait(false), a => !WitnessAddress.IsLinkLocal(a));
-        if (addresses.Length == 0) throw new IOException($"{host} has link-local addresses only");
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        try
-        {
-            await socket.ConnectAsync(addresses, port, cancel).ConfigureAwait(false);
-            return socket;
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
         }
     }
 }
