@@ -16,7 +16,7 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
 
     private readonly string _table = line.Store.Table(JobSchema.Schedules);
     private readonly List<Schedule> _schedules =
-        [.. schedules.Select(s => new Schedule(s.Key.ToLowerInvariant(), s.Value, new(s.Value.Cron, TimeZoneInfo.FindSystemTimeZoneById(s.Value.Zone))))];
+        [.. schedules.Select(s => new Schedule(s.Key.ToLowerInvariant(), s.Value, new(s.Value.Cron, ZoneNames.Find(s.Value.Zone)!)))];
 
     /// <summary>Jobs that waited when they were counted last.</summary>
     public long Queued { get; private set; }

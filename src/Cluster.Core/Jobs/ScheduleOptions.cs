@@ -11,7 +11,7 @@ public sealed class ScheduleOptions
     /// <summary>When, as a cron expression of Quartz, which begins with the second: <c>0 0 3 * * ?</c>.</summary>
     public string Cron { get; set; } = "";
 
-    /// <summary>Time zone, as <c>Asia/Tokyo</c>.</summary>
+    /// <summary>The time zone by its IANA or Windows name, such as <c>Asia/Tokyo</c>. Both work on every system.</summary>
     public string Zone { get; set; } = "UTC";
 
     /// <summary>Whether the schedule is active. Times that pass while it is paused are not caught up.</summary>
@@ -30,7 +30,7 @@ public sealed class ScheduleOptions
         var key = $"Cluster:Schedules:{name}";
         if (!PlainName.Is(name)) yield return $"{key} has no plain name; {PlainName.Mend}.";
         if (Calendar.Fault(Cron, DateTimeOffset.UnixEpoch) is { } fault) yield return $"{key}:Cron is {fault}"; // One that is over must not refuse a restart.
-        if (!TimeZoneInfo.TryFindSystemTimeZoneById(Zone, out _)) yield return $"{key}:Zone is '{Zone}', which this machine does not know; give one like Asia/Tokyo, or UTC.";
+        if (ZoneNames.Find(Zone) is null) yield return $"{key}:Zone is {ZoneNames.Fault(Zone)}";
         if (JobText.Fault(Input) is { } unfit) yield return $"{key}:Input {unfit}";
         if (CatchUp < TimeSpan.FromMinutes(1) || CatchUp > TimeSpan.FromDays(366)) yield return $"{key}:CatchUp is {CatchUp}; give 00:01:00 to 366.00:00:00.";
     }
