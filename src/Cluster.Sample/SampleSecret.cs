@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 
 namespace ActorCluster.Sample;
@@ -18,7 +19,7 @@ internal static class SampleSecret
             {
                 Directory.CreateDirectory(data);
                 if (!File.Exists(path)) Make(path);
-                return File.ReadAllText(path);
+                return SharedFile.ReadAllText(path);
             }
             catch (IOException full) when (full.HResult is DiskFull or unchecked((int)0x80070070))
             {

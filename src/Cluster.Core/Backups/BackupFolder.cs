@@ -1,3 +1,4 @@
+using ActorCluster.Common;
 using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 
@@ -45,11 +46,6 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
         ? "Cluster:Backup:Folder is on the database's disk, so both are lost together. Name a folder on another disk, or mount its share."
         : null;
 
-    private static string? MountOf(string path)
-    {
-        var real = StoreLocation.RealPathOf(Path.TrimEndingDirectorySeparator(path)) + Path.DirectorySeparatorChar;
-        return Directory.GetLogicalDrives()
-            .Where(mount => real.StartsWith(Path.EndsInDirectorySeparator(mount) ? mount : mount + Path.DirectorySeparatorChar, StringComparison.Ordinal))
-            .MaxBy(mount => mount.Length);
-    }
+    private static string? MountOf(string path) =>
+        Volumes.Of(StoreLocation.RealPathOf(Path.TrimEndingDirectorySeparator(path)), Directory.GetLogicalDrives(), CurrentSystem.Platform);
 }

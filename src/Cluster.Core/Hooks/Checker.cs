@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
+using ActorCluster.Common;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Hooks;
@@ -17,6 +19,10 @@ internal sealed class Checker(string name, CheckerOptions options, Script script
 
     /// <summary>Why it counts as failed; null while it does not.</summary>
     public string? Fault { get; private set; }
+
+    /// <summary>The name by which .NET finds a process. Windows shows it with <c>.exe</c>, which .NET leaves out.</summary>
+    public static string ProcessName(string given, OSPlatform system) =>
+        system == OSPlatform.Windows && given.EndsWith(".exe", StringComparison.OrdinalIgnoreCase) ? given[..^".exe".Length] : given;
 
     /// <summary>Takes in a look; true where that changes <see cref="Fault"/>.</summary>
     public bool Saw(string? fault, bool isFirst = false)
@@ -50,7 +56,7 @@ internal sealed class Checker(string name, CheckerOptions options, Script script
             var free = new DriveInfo(Path.GetFullPath(Options.Disk)).AvailableFreeSpace / 1_000_000;
             return free >= Options.FreeMegabytes ? null : $"{Options.Disk} has less than {Options.FreeMegabytes} MB free";
         }
-        var found = Process.GetProcessesByName(Options.Process);
+        var found = Process.GetProcessesByName(ProcessName(Options.Process, CurrentSystem.Platform));
         foreach (var process in found) process.Dispose();
         return found.Length > 0 ? null : $"no process {Options.Process} runs";
     }

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using ActorCluster.Common;
 
 namespace ActorCluster.Hooks;
@@ -12,7 +13,15 @@ internal sealed class Script(string node, TimeSpan within)
     /// <summary>All that they inherit: the node's environment has its secrets.</summary>
     private static readonly string[] Inherited = ["PATH", "HOME", "LANG", "TZ", "TMPDIR", "TEMP", "SystemRoot", "PATHEXT"];
 
+    /// <summary>Without these, batch files and PowerShell find neither their interpreter, their modules nor a temporary folder.</summary>
+    private static readonly string[] InheritedOnWindows =
+        ["TMP", "USERPROFILE", "APPDATA", "LOCALAPPDATA", "ComSpec", "windir", "SystemDrive", "ProgramData", "ProgramFiles", "PSModulePath"];
+
     public string Node => node;
+
+    /// <summary>Whether a program gets that variable of the node's environment.</summary>
+    public static bool Inherits(string variable, OSPlatform system) =>
+        Inherited.Concat(system == OSPlatform.Windows ? InheritedOnWindows : []).Contains(variable, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Null where it can be run, or is none.</summary>
     public static string? Fault(string key, IReadOnlyList<string> words) => words is [var program, ..] && !(Path.IsPathFullyQualified(program) && File.Exists(program))
@@ -28,7 +37,7 @@ internal sealed class Script(string node, TimeSpan within)
     {
         if (words.Count == 0) return null;
         var (start, name) = (new ProcessStartInfo(words[0], words.Skip(1)) { RedirectStandardInput = true }, Path.GetFileName(words[0]));
-        foreach (var key in start.Environment.Keys.Where(key => !Inherited.Contains(key, StringComparer.OrdinalIgnoreCase)).ToList()) start.Environment.Remove(key);
+        foreach (var key in start.Environment.Keys.Where(key => !Inherits(key, CurrentSystem.Platform)).ToList()) start.Environment.Remove(key);
         (start.Environment["ACTORCLUSTER_NODE"], start.Environment["ACTORCLUSTER_TERM"]) = (node, $"{term}");
         try
         {

@@ -1,5 +1,7 @@
 using System.Data.Common;
+using ActorCluster.Storage;
 using LinqToDB.Interceptors;
+using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Persistence;
 
@@ -21,6 +23,7 @@ internal sealed class SqliteConnections : ConnectionInterceptor
 
     private static void Set(DbConnection connection)
     {
+        SqliteDurability.Apply((SqliteConnection)connection);
         using var command = connection.CreateCommand();
         command.CommandText = Settings;
         command.ExecuteNonQuery();

@@ -144,6 +144,7 @@ internal sealed class SqliteWriter : IStoreWriter
         if (_connection is not null) return;
         _connection = new SqliteConnection(new SqliteConnectionStringBuilder(_store.ConnectionString) { Pooling = false }.ConnectionString);
         _connection.Open();
+        SqliteDurability.Apply(_connection);
         Run("PRAGMA busy_timeout=2000; PRAGMA synchronous=FULL; PRAGMA secure_delete=ON"); // Whoever writes without the turnstile: a backup, a node that registers.
         _insert = Prepare($"INSERT INTO {JournalSchema.Journal}(persistence_id, sequence_number, created, identifier, manifest, message, deleted) VALUES(?1, ?2, ?3, ?4, ?5, ?6, 0)");
         _tag = Prepare($"INSERT OR IGNORE INTO {JournalSchema.Tags}(ordering_id, tag, persistence_id, sequence_nr) VALUES(?4, ?1, ?2, ?3)");

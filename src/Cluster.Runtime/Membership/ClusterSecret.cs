@@ -4,6 +4,7 @@ using System.Numerics;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using ActorCluster.Common;
 
 namespace ActorCluster.Membership;
 
@@ -23,7 +24,7 @@ internal sealed class ClusterSecret
         var keys = secrets.Select(KeyOf).ToList();
         (_secrets, _keys) = (secrets, [.. keys.Select(key => key.ExportSubjectPublicKeyInfo())]);
         Marks = [.. secrets.Select(s => Convert.ToHexStringLower(Derive(s, "actorcluster secret mark v1", 16)))];
-        Certificate = Certify(keys[0]);
+        Certificate = LinkKeyImport.Run(CurrentSystem.Platform, storage => Certify(keys[0], storage));
         keys.ForEach(key => key.Dispose());
     }
 
@@ -40,13 +41,13 @@ internal sealed class ClusterSecret
     public bool IsOurs(X509Certificate2? certificate) =>
         certificate?.PublicKey.ExportSubjectPublicKeyInfo() is { } shown && _keys.Any(key => CryptographicOperations.FixedTimeEquals(key, shown));
 
-    private static X509Certificate2 Certify(ECDsa key)
+    private static X509Certificate2 Certify(ECDsa key, X509KeyStorageFlags storage)
     {
         var request = new CertificateRequest("CN=ActorCluster node", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")], critical: false));
         // Only the key counts, so clocks do not.
         using var made = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, new DateTimeOffset(9999, 1, 1, 0, 0, 0, TimeSpan.Zero));
-        return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pfx), null); // Windows takes no key for links that is not stored so.
+        return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pfx), null, storage);
     }
 
     private static ECDsa KeyOf(string secret)

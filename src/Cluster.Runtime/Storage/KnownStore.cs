@@ -49,14 +49,22 @@ internal sealed class KnownStore(string data, StoreAddress store)
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
-            throw Unusable(cause);
+            // Windows replaces no file that another node is reading. That is no failure if a node has written the same.
+            if (Read() != line) throw Unusable(cause);
+            File.Delete(own);
         }
     }
 
     private string? Read()
     {
-        try { return File.Exists(_path) ? File.ReadAllText(_path) : null; }
-        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException) { throw Unusable(cause); }
+        try
+        {
+            return File.Exists(_path) ? SharedFile.ReadAllText(_path) : null;
+        }
+        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
+        {
+            throw Unusable(cause);
+        }
     }
 
     private ClusterStartException Unusable(Exception cause) =>

@@ -31,6 +31,7 @@ internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, st
         try
         {
             db.Connection.Open();
+            SqliteDurability.Apply((SqliteConnection)db.Connection);
             await db.RunAsync($"PRAGMA busy_timeout = {(kind.StatementSeconds > 0 ? 1_000 : 5_000)}").ConfigureAwait(false);
             return db;
         }

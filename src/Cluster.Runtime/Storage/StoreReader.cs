@@ -65,6 +65,7 @@ internal sealed class StoreReader(StoreAddress store, int? connectionsMax = null
     {
         await using var connection = new SqliteConnection(store.ConnectionString);
         connection.Open();
+        SqliteDurability.Apply(connection);
         return await ExecuteAsync(connection.CreateCommand(), statement, read).ConfigureAwait(false);
     }
 }

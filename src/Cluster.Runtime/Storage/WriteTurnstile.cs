@@ -1,85 +1,60 @@
-using System.Runtime.InteropServices;
+using ActorCluster.Common;
 using Microsoft.Data.Sqlite;
-using Microsoft.Win32.SafeHandles;
 
 namespace ActorCluster.Storage;
 
-/// <summary>A file that writers of one database lock before they begin: the kernel queues them, so that none starves as it would under SQLite's own back-off.</summary>
-/// <remarks>Only evenness rests on it, never safety: whoever writes without it is still kept apart by SQLite's lock. A process that dies gives it back.
-/// One thread at a time.</remarks>
+/// <summary>A file that the writers of one database lock before they begin, so that none starves under SQLite's own back-off.</summary>
+/// <remarks>
+/// Only fairness rests on it, never safety: SQLite's lock still keeps out a writer that goes without it. A process that dies
+/// releases it. One thread at a time.
+/// </remarks>
 internal sealed class WriteTurnstile : IDisposable
 {
-    private const int Exclusive = 2;
-    private const int Unlock = 8;
-    private const int Interrupted = 4;
-
-    private readonly SafeFileHandle? _file;
+    private readonly QueuedFileLock? _queued;
     private readonly string _path;
     private FileStream? _held;
 
+    /// <param name="path">Of the file.</param>
+    /// <param name="polls">Whether to do without the kernel's queue, as on Windows, which has none.</param>
     /// <exception cref="IOException">The file can neither be made nor opened.</exception>
-    public WriteTurnstile(string path)
+    public WriteTurnstile(string path, bool polls = false)
     {
         _path = path;
-        if (!OperatingSystem.IsWindows()) _file = Open(path);
+        if (!polls) _queued = QueuedFileLock.Open(path);
     }
 
     /// <summary>That of a store in a file.</summary>
     /// <exception cref="IOException">It can neither be made nor opened.</exception>
-    public static WriteTurnstile Of(StoreAddress store) => new(Path.GetFullPath(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource) + ".turnstile");
+    public static WriteTurnstile Of(StoreAddress store) =>
+        new(Path.GetFullPath(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource) + ".turnstile");
 
     /// <summary>Waits for the lock, however long.</summary>
+    /// <exception cref="IOException">The file cannot be locked for another reason than that somebody holds it.</exception>
     public void Enter()
     {
-        if (_file is not null)
+        if (_queued is not null)
         {
-            Lock(Exclusive);
+            _queued.Enter();
             return;
         }
         while (_held is null)
         {
-            try { _held = new FileStream(_path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None); }
-            catch (IOException) { Thread.Sleep(1); }
+            try { _held = new FileStream(_path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0); }
+            catch (IOException cause) when (FileLockCodes.IsHeldByAnother(cause.HResult, CurrentSystem.Platform)) { Thread.Sleep(1); }
         }
     }
 
     /// <summary>Gives the lock back.</summary>
     public void Leave()
     {
-        if (_file is not null) Lock(Unlock);
+        _queued?.Leave();
         _held?.Dispose();
         _held = null;
     }
 
     public void Dispose()
     {
-        _file?.Dispose();
+        _queued?.Dispose();
         _held?.Dispose();
     }
-
-    private void Lock(int operation)
-    {
-        while (flock(_file!, operation) != 0)
-        {
-            if (Marshal.GetLastPInvokeError() is var error && error != Interrupted)
-                throw new IOException($"{_path} cannot be locked ({Marshal.GetPInvokeErrorMessage(error)}); put the database on a local file system.");
-        }
-    }
-
-    /// <summary>Without the lock that .NET takes on each file that it opens, and that would disturb ours.</summary>
-    private static SafeFileHandle Open(string path)
-    {
-        const int readWrite = 2;
-        var (closeOnExec, ifMissing) = OperatingSystem.IsLinux() ? (0x80000, 0x40) : (0x1000000, 0x200);
-        var descriptor = open(path, readWrite | closeOnExec | ifMissing, 0x1A4 /* rw-r--r-- */);
-        return descriptor >= 0 ? new SafeFileHandle(descriptor, ownsHandle: true) : throw new IOException($"{path} cannot be opened: {Marshal.GetPInvokeErrorMessage(Marshal.GetLastPInvokeError())}.");
-    }
-
-    [DllImport("libc", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int open([MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags, int mode);
-
-    [DllImport("libc", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int flock(SafeFileHandle file, int operation);
 }

@@ -1,7 +1,10 @@
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.NetworkInformation;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using System.Text;
+using ActorCluster.Common;
 
 namespace ActorCluster.Media.Janus;
 
@@ -11,9 +14,6 @@ namespace ActorCluster.Media.Janus;
 /// <param name="Secret">Opens both sockets and all rooms.</param>
 internal sealed record JanusPlace(string Program, string Folder, string Secret)
 {
-    // What the kernel takes as name of a socket, less its end.
-    private const int SocketPathMax = 107;
-
     public string ClientSocket => Path.Combine(Folder, "client.sock");
 
     public string AdminSocket => Path.Combine(Folder, "admin.sock");
@@ -25,8 +25,15 @@ internal sealed record JanusPlace(string Program, string Folder, string Secret)
         var place = options.Sockets.Length > 0
             ? new JanusPlace("", Path.GetFullPath(options.Sockets), options.Secret)
             : new JanusPlace(options.Janus, Path.GetFullPath(Path.Combine(data, "janus")), RandomNumberGenerator.GetHexString(32));
-        return place.ClientSocket.Length <= SocketPathMax ? place
-            : throw new MediaException(MediaFailure.Unavailable, $"{place.ClientSocket} is too long for the name of a socket, of which {SocketPathMax} characters are allowed. Choose a shorter folder for Cluster:Data.");
+        return SocketFault(place.ClientSocket, CurrentSystem.Platform) is { } fault ? throw new MediaException(MediaFailure.Unavailable, fault) : place;
+    }
+
+    /// <summary>Why the kernel would not take a path as the name of a socket; null if it would.</summary>
+    public static string? SocketFault(string path, OSPlatform system)
+    {
+        var bytesMax = system == OSPlatform.OSX ? 103 : 107;
+        return Encoding.UTF8.GetByteCount(path) <= bytesMax ? null
+            : $"{path} is too long for the name of a socket, of which {bytesMax} bytes are allowed. Choose a shorter folder for Cluster:Data.";
     }
 
     /// <summary>Writes the configuration, readable by this user alone, and removes sockets of a former Janus.</summary>

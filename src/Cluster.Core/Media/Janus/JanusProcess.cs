@@ -1,5 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Runtime.InteropServices;
+using ActorCluster.Common;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Media.Janus;
@@ -8,7 +10,6 @@ namespace ActorCluster.Media.Janus;
 internal sealed class JanusProcess : IAsyncDisposable
 {
     // The guard reads from our end of a pipe. A word means that Janus has ended; an end without a word, that we have. It shares no output with Janus, whose own would not end otherwise.
-    // In a session of its own Janus gets no Ctrl-C that is meant for the node.
     private const string Leash = """exec 3<&0; (read -r _ <&3 || kill -KILL $$) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-""";
 
     private readonly Process _process;
@@ -36,10 +37,15 @@ internal sealed class JanusProcess : IAsyncDisposable
     /// <summary>Completes with the reason when Janus has ended.</summary>
     public Task<string> Ended { get; }
 
+    /// <summary>In a session of its own Janus gets no Ctrl-C that is meant for the node. Only Linux has a program for that.</summary>
+    public static string[] Shell(OSPlatform system) => system == OSPlatform.Linux ? ["setsid", "sh"] : ["sh"];
+
     /// <exception cref="MediaException">It cannot be started here.</exception>
     public static JanusProcess Start(JanusPlace place, ILogger log)
     {
-        var start = new ProcessStartInfo("setsid", ["sh", "-c", Leash, "sh", place.Program, "-F", place.Folder, "-C", Path.Combine(place.Folder, "janus.jcfg"), "-o"])
+        var shell = Shell(CurrentSystem.Platform);
+        string[] janus = [place.Program, "-F", place.Folder, "-C", Path.Combine(place.Folder, "janus.jcfg"), "-o"];
+        var start = new ProcessStartInfo(shell[0], [.. shell.Skip(1), "-c", Leash, "sh", .. janus])
         {
             WorkingDirectory = place.Folder, // For its core dumps, which hold secrets too.
             RedirectStandardInput = true,
@@ -52,7 +58,7 @@ internal sealed class JanusProcess : IAsyncDisposable
         }
         catch (Win32Exception cause)
         {
-            throw new MediaException(MediaFailure.Unavailable, $"Janus cannot be started: {cause.Message}. It needs setsid and sh.", cause);
+            throw new MediaException(MediaFailure.Unavailable, $"Janus cannot be started: {cause.Message}. It needs {string.Join(" and ", shell)}.", cause);
         }
     }
 
