@@ -15,7 +15,7 @@ public sealed partial class ClusterClient
     /// <exception cref="ClientResetException">The outcome is unknown.</exception>
     public Task<long> CreateAsync(string room, CancellationToken cancel = default) => SeqAsync(CommandKind.Create, room, default, cancel);
 
-    /// <inheritdoc cref="CreateAsync(string, CancellationToken)" />
+    /// <inheritdoc cref="CreateAsync(string, CancellationToken)" path="/*[not(self::param)]" />
     /// <param name="room">Its name.</param>
     /// <param name="title">What it is shown as, at most 100 characters; null for none.</param>
     /// <param name="topic">What it is about, at most 1,000 characters; null for none.</param>
