@@ -12,19 +12,23 @@ namespace ActorCluster.Tests.Shared;
 /// </summary>
 public sealed class PostgresServer : IDisposable
 {
+    /// <summary>Options of initdb for a collation that ignores punctuation at first, as glibc's en_US.UTF-8 does. ICU comes with PostgreSQL.</summary>
+    internal const string LinguisticCollation = "--locale-provider=icu --icu-locale=en-US-u-ka-shifted";
+
     private const string User = "chat";
     private const string Password = "only-for-tests";
     private const string Initial = $"-U {User} --auth=scram-sha-256 --pwfile=@ -E UTF8 --locale=C --no-sync -D";
     private static int _schemas;
 
     /// <summary>Never started. Copying its files takes a fifth of the time of initdb.</summary>
-    private static readonly Lazy<PostgresServer> Template = new(() => new(fsync: false, "initdb", Initial, start: false));
+    private static readonly Lazy<PostgresServer> Template = new(() => new(fsync: false, "initdb", $"{LinguisticCollation} {Initial}", start: false));
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-pg-");
     private readonly string _bin = FindPrograms();
     private readonly Process _guard;
     private readonly bool _fsync;
     private int _port;
+    private string _settings = "";
 
     /// <summary>A server with an empty database. All of these have one system identifier.</summary>
     public PostgresServer()
@@ -58,6 +62,8 @@ public sealed class PostgresServer : IDisposable
     /// <summary>As one of several hosts.</summary>
     public string Host => $"127.0.0.1:{_port}";
 
+    public int Port => _port;
+
     /// <summary>Holds its files, and belongs to the user that it runs as.</summary>
     public string Folder => _folder.FullName;
 
@@ -87,7 +93,25 @@ public sealed class PostgresServer : IDisposable
 
     /// <summary>Starts it again after <see cref="Stop"/>.</summary>
     public void Start() => RunAsOwner("pg_ctl", "start", "-w", "-D", Data, "-l", Path.Combine(_folder.FullName, "log"), "-o",
-        $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync={(_fsync ? "on" : "off")} -c max_connections=300 -c shared_buffers=64MB");
+        $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync={(_fsync ? "on" : "off")} " +
+        $"-c max_connections=300 -c shared_buffers=64MB{_settings}");
+
+    /// <summary>Stops it, and starts it with further settings of the form <c>name=value</c>, without spaces.</summary>
+    public void Restart(params string[] settings)
+    {
+        _settings = string.Concat(settings.Select(setting => $" -c {setting}"));
+        RunAsOwner("pg_ctl", "stop", "-w", "-D", Data, "-m", "fast");
+        Start();
+    }
+
+    /// <summary>Writes a file into its data folder, which only the server can read.</summary>
+    public void WriteFile(string name, string text)
+    {
+        var file = Path.Combine(Data, name);
+        File.WriteAllText(file, text);
+        Run("chmod", "600", file);
+        if (Environment.IsPrivilegedProcess) Run("chown", "postgres", file);
+    }
 
     /// <summary>Starts it after <see cref="Stop"/> as a standby of nobody, so that it can be promoted.</summary>
     public void StartAsStandby()

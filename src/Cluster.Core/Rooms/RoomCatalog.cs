@@ -9,6 +9,13 @@ namespace ActorCluster.Rooms;
 internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
 {
     private const string Public = "room/";
+    private const int StepMax = 10_000;
+
+    /// <summary>
+    /// A text above the ids of all rooms, of which the public ones sort last. The application's actors beyond it, of which there may be
+    /// millions, are not read. A collation that ignores punctuation sorts <c>room/z</c> after <c>room0</c>, and <c>room-m</c> among the rooms.
+    /// </summary>
+    private const string End = "CASE WHEN 'room/z' < 'room0' THEN 'room0' ELSE 'roon' END";
 
     private static readonly string[] s_prefixes = [Public, "private/", "direct/"];
 
@@ -31,12 +38,11 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
     private async Task<List<RoomInfo>> ListAsync(string last, int limit, string[] prefixes)
     {
         var rooms = new List<string>();
-        while (rooms.Count < limit)
+        for (var step = limit; rooms.Count < limit; step = Math.Max(step, Math.Min(4 * step, StepMax)))
         {
-            var ids = await IdsAsync(last, limit).ConfigureAwait(false);
+            var ids = await IdsAsync(last, step).ConfigureAwait(false);
             rooms.AddRange(ids.Where(id => prefixes.Any(prefix => Has(id, prefix)) && !Has(id, RoomJournal.ProbePrefix)));
-            // Public rooms sort last of ours. What follows them are the application's actors, of which there may be millions.
-            if (ids.Count < limit || (prefixes is [Public] && !ids.Exists(id => Has(id, Public)))) break;
+            if (ids.Count < step) break;
             last = ids[^1];
         }
         return await DescribeAsync([.. rooms.Take(limit)]).ConfigureAwait(false);
@@ -50,8 +56,8 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
                 SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > @after), 1
                 UNION ALL
                 SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > id), number + 1
-                FROM ids WHERE id IS NOT NULL AND number < @limit)
-            SELECT id FROM ids WHERE id IS NOT NULL ORDER BY number
+                FROM ids WHERE id < {End} AND number < @limit)
+            SELECT id FROM ids WHERE id < {End} ORDER BY number
             """,
             ("after", after), ("limit", limit)),
         row => row.GetString(0));
