@@ -36,7 +36,7 @@ internal static class StoreOption
         }
         catch (Exception cause) when (StoreUnavailableException.IsCause(cause))
         {
-            throw new RefusalException($"{StoreLocation.Describe(store)} cannot be read: {cause.Message}", cause);
+            throw new RefusalException($"{StoreLocation.Describe(store)} cannot be read: {StoreErrors.WithCauses(cause)}", cause);
         }
     }
 
@@ -53,7 +53,9 @@ internal static class StoreOption
             _ when File.Exists(text) => new StoreOptions { Sqlite = text },
             _ => throw new RefusalException($"specify the database as {Forms}."),
         };
-        return StoreLocation.Fault(options) is { } fault ? throw new RefusalException(fault) : StoreLocation.Of(options);
+        var store = StoreLocation.Fault(options) is { } fault ? throw new RefusalException(fault) : StoreLocation.Of(options);
+        store.Postgres.AcceptsStandby = true;
+        return store;
     }
 
     private static string? FromEnvironment(string kind) =>

@@ -4,23 +4,31 @@ using System.Net.Sockets;
 
 namespace ActorCluster.Tests.Shared;
 
-/// <summary>Passes connections on to a port of this machine, and can break them with bytes on their way.</summary>
+/// <summary>Passes connections on to a port of this machine, which can be changed, and can break them with bytes on their way.</summary>
 internal sealed class TcpRelay : IDisposable
 {
-    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly TcpListener _listener;
     private readonly ConcurrentQueue<Socket> _sockets = [];
-    private readonly int _target;
     private volatile TaskCompletionSource? _swallowed;
     private int _connections;
 
     public TcpRelay(int target)
+        : this(IPAddress.Loopback, new IPEndPoint(IPAddress.Loopback, target))
     {
-        _target = target;
+    }
+
+    public TcpRelay(IPAddress own, IPEndPoint target)
+    {
+        Target = target;
+        _listener = new TcpListener(own, 0);
         _listener.Start();
         _ = AcceptAsync();
     }
 
     public int Port => ((IPEndPoint)_listener.LocalEndpoint).Port;
+
+    /// <summary>Where new connections go. Those that are open stay, as after a change in the DNS.</summary>
+    public IPEndPoint Target { get; set; }
 
     public int Connections => _connections;
 
@@ -54,7 +62,7 @@ internal sealed class TcpRelay : IDisposable
     {
         using var accepted = caller;
         using var called = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        await called.ConnectAsync(IPAddress.Loopback, _target);
+        await called.ConnectAsync(Target);
         caller.NoDelay = true;
         _sockets.Enqueue(caller);
         _sockets.Enqueue(called);

@@ -83,7 +83,10 @@ internal static class BackupVerbs
         verb.SetAction(async (given, _) =>
         {
             try { return await run(given).ConfigureAwait(false); }
-            catch (Exception cause) when (cause is BackupException || StoreUnavailableException.IsCause(cause)) { throw new RefusalException($"{verb.Name}: {cause.Message}"); }
+            catch (Exception cause) when (cause is BackupException || StoreUnavailableException.IsCause(cause))
+            {
+                throw new RefusalException($"{verb.Name}: {StoreErrors.WithCauses(cause)}");
+            }
         });
         return verb;
     }

@@ -65,7 +65,8 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         catch (Exception cause) when (cause is BackupException or OperationCanceledException or StoreUnavailableException || StoreUnavailableException.IsCause(cause))
         {
             if (stop.IsCancellationRequested) return TimeSpan.Zero;
-            Failure = $"No backup can be made in Cluster:Backup:Folder; it is tried every {AfterFailure.TotalMinutes} minutes: {cause.Message}";
+            Failure = $"No backup can be made in Cluster:Backup:Folder; it is tried every {AfterFailure.TotalMinutes} minutes: " +
+                StoreErrors.WithCauses(cause);
             return AfterFailure;
         }
     }

@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using Npgsql;
 
@@ -33,16 +32,16 @@ internal static partial class PostgresTools
     public static async Task RunAsync(string program, WholeStore? store, string[] arguments, CancellationToken cancel)
     {
         var start = new ProcessStartInfo(program, ["--no-password", .. arguments]);
+        using var certificates = new LibpqCertificates();
         if (store?.Db.Connection is NpgsqlConnection server)
         {
             var text = new NpgsqlConnectionStringBuilder(store.Address.ConnectionString);
-            (string Name, string? Value)[] values =
-            [
-                ("PGHOST", server.Host), ("PGPORT", $"{server.Port}"), ("PGDATABASE", server.Database), ("PGUSER", server.UserName), ("PGPASSWORD", text.Password),
-                ("PGPASSFILE", text.Passfile), ("PGSSLMODE", JsonNamingPolicy.KebabCaseLower.ConvertName(text.SslMode.ToString())), ("PGSSLROOTCERT", text.RootCertificate),
-                ("PGSSLCERT", text.SslCertificate), ("PGSSLKEY", text.SslKey), ("PGCONNECT_TIMEOUT", "15"),
-            ];
-            foreach (var (name, value) in values.Where(v => v.Value is { Length: > 0 })) start.Environment[name] = value;
+            var password = await store.Address.Postgres.Login.PasswordAsync().ConfigureAwait(false);
+            foreach (var (name, value) in LibpqSettings.Of(server, text, password).Concat(certificates.Write(text)))
+            {
+                if (!string.IsNullOrEmpty(value)) start.Environment[name] = value;
+            }
+            start.ArgumentList.Insert(0, $"--dbname=connect_timeout=15 sslpassword={certificates.KeyPassword}"); // libpq has no variable for that password.
             foreach (var elsewhere in (string[])["PGSERVICE", "PGHOSTADDR"]) start.Environment.Remove(elsewhere);
         }
         await RunAsync(start, Stream.Null, cancel).ConfigureAwait(false);

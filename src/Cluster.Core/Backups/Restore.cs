@@ -66,7 +66,9 @@ internal static class Restore
         {
             // pg_restore commits by itself: no node may take the store for whole before the rest is done.
             await target.Db.RunAsync($"CREATE TABLE IF NOT EXISTS {store.Table(StorePreparation.HalfRestored)}()").ConfigureAwait(false);
-            await PostgresTools.RunAsync("pg_restore", target, ["--dbname=", "--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy], cancel).ConfigureAwait(false);
+            await PostgresTools.RunAsync(
+                "pg_restore", target, ["--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy], cancel)
+                .ConfigureAwait(false);
         }
         await target.Db.RunAsync($"BEGIN; DROP TABLE IF EXISTS {store.Table(StorePreparation.HalfRestored)}").ConfigureAwait(false);
         var leftOut = backup.IsPostgres ? [] : await SqliteToPostgres.CopyAsync(backup.Copy, target, schema).ConfigureAwait(false);

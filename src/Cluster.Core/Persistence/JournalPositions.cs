@@ -1,4 +1,5 @@
 using ActorCluster.Storage;
+using Npgsql;
 
 namespace ActorCluster.Persistence;
 
@@ -18,13 +19,19 @@ internal static class JournalPositions
         """;
 
     /// <summary>The transactions that are writing to the journal. None on SQLite, whose positions become visible in order.</summary>
-    public static async Task<List<string>> WritersAsync(StoreAddress store, StoreReader reader) => !store.IsPostgres ? [] : await reader.ReadAsync(
-        new StoreStatement(
+    /// <exception cref="NpgsqlException">The server is a standby, which does not know the primary's writers.</exception>
+    public static async Task<List<string>> WritersAsync(StoreAddress store, StoreReader reader)
+    {
+        if (!store.IsPostgres) return [];
+        var statement = new StoreStatement(
             """
-            SELECT virtualtransaction FROM pg_locks
-            WHERE relation = to_regclass(@journal) AND mode = 'RowExclusiveLock'
-                AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+            SELECT pg_is_in_recovery(), ARRAY(
+                SELECT virtualtransaction FROM pg_locks
+                WHERE relation = to_regclass(@journal) AND mode = 'RowExclusiveLock'
+                    AND database = (SELECT oid FROM pg_database WHERE datname = current_database()))
             """,
-            ("journal", store.Table(JournalSchema.Journal))),
-        row => row.GetString(0)).ConfigureAwait(false);
+            ("journal", store.Table(JournalSchema.Journal)));
+        var answer = await reader.ReadAsync(statement, row => (IsStandby: row.GetBoolean(0), Writers: row.GetFieldValue<string[]>(1))).ConfigureAwait(false);
+        return answer[0].IsStandby ? throw new NpgsqlException(PostgresHosts.ReadOnly) : [.. answer[0].Writers];
+    }
 }

@@ -19,7 +19,7 @@ internal sealed class FileStore(StoreAddress store, Func<long>? oldest = null) :
 
     public const int OverdueMax = 1_000;
     private const int PiecesAtOnce = 10;
-    private const int ReadersMax = PostgresConnections.PoolSize / 2;
+    private const int ReadersMax = PostgresSources.PoolSize / 2;
     private const int SpeakingMax = 2;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan FirstTidying = TimeSpan.FromMinutes(5);

@@ -47,7 +47,9 @@ internal sealed class ClusterOptionsBinder
             }
             else if (SecretFiles.SettingOf(child.Key) is { } name && settings.Find(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } secret)
             {
-                if (FromFile(child, section.GetSection(name)) is { } content) secret.SetValue(target, content);
+                if (FromFile(child, section.GetSection(name)) is not { } content) continue;
+                secret.SetValue(target, content);
+                (target as IRereadsSecret)?.CameFrom(Path.GetFullPath(child.Value!.Trim()));
             }
             else if (settings.Find(p => p.Name.Equals(child.Key, StringComparison.OrdinalIgnoreCase)) is not { } setting)
             {

@@ -150,7 +150,7 @@ internal sealed class LeaseRenewer
             PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } refusal when cause is not ClusterStartException =>
                 $"{refusal.MessageText}. GRANT USAGE ON SCHEMA {_store.Schema}, and SELECT, INSERT, UPDATE ON {_store.Table(LeaseTable.Name)} to its user.",
             PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => PostgresHosts.ReadOnly,
-            _ => cause.Message.ReplaceLineEndings(" "),
+            _ => StoreErrors.WithCauses(cause).ReplaceLineEndings(" "),
         };
         if (!_isFailing) _log.Warning("{0}", why);
         _isFailing = true;

@@ -55,6 +55,7 @@ internal sealed class ClusterNode
     {
         var node = new ClusterNode(state, settings, membership);
         s_nodes.Add(akka, node);
+        akka.Setups.OfType<StorePasswordSetup>().LastOrDefault()?.ApplyTo(state.Store);
         akka.AddSetup(new NodeSetup(state));
         return node;
     }

@@ -3,6 +3,7 @@ using ActorCluster.Controller;
 using ActorCluster.Controllers;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Storage;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -27,6 +28,24 @@ public static class ClusterStoreExtensions
         ClusterNode.ExpectNone(akka, nameof(WithClusterStore));
         ExistingCluster.Attach(akka, NamesADatabase(section) ? AsStoreOfACluster(section) : section);
         return akka;
+    }
+
+    /// <summary>
+    /// Gets the PostgreSQL password from a callback, as for the expiring tokens of cloud databases. It replaces <c>Password</c> and
+    /// <c>Passfile</c> for all connections of the actor system and for scheduled backups. On SQLite it is never called.
+    /// </summary>
+    /// <param name="akka">The builder inside <c>AddAkka</c>, before or after ActorCluster's other methods.</param>
+    /// <param name="password">
+    /// Returns a password that is valid now. It is called when a connection opens, unless it has answered within the last 2 seconds, and is
+    /// cancelled after 15 seconds. If it throws, the node logs the exception's message, counts the database as unavailable, and asks again.
+    /// </param>
+    public static AkkaConfigurationBuilder WithStorePassword(this AkkaConfigurationBuilder akka, Func<CancellationToken, ValueTask<string>> password)
+    {
+        ArgumentNullException.ThrowIfNull(akka);
+        ArgumentNullException.ThrowIfNull(password);
+        var setup = new StorePasswordSetup(password);
+        if (ClusterNode.Find(akka) is { } node) setup.ApplyTo(node.State.Store);
+        return akka.AddSetup(setup);
     }
 
     /// <summary>Adds <see cref="IControllers"/> and <see cref="IDrains"/>. <c>AddClusterServices</c> of ActorCluster.Core includes it.</summary>

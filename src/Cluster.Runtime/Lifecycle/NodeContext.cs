@@ -1,3 +1,4 @@
+using ActorCluster.Common;
 using ActorCluster.Membership;
 using Akka.Actor;
 using Microsoft.Extensions.Logging;
@@ -11,6 +12,8 @@ namespace ActorCluster.Lifecycle;
 /// <param name="log">The node's log.</param>
 internal sealed class NodeContext(NodeState node, ActorSystem system, IServiceProvider services, ILogger log)
 {
+    private readonly DistinctReasons _databaseReasons = new();
+
     public ActorSystem System { get; } = system;
 
     public IServiceProvider Services { get; } = services;
@@ -42,6 +45,13 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     public void Waits(string reason)
     {
         if (node.WaitsFor is null) Log.Waits(reason);
+        node.WaitsFor = reason;
+    }
+
+    /// <summary>The same, but it also logs a reason that follows another one.</summary>
+    public void WaitsForDatabase(string reason)
+    {
+        if (_databaseReasons.IsNew(reason)) Log.Waits(reason);
         node.WaitsFor = reason;
     }
 }

@@ -122,7 +122,7 @@ internal sealed class NodeStages
         await EachAsync(feature => feature.BeforeDatabaseAsync(context)).ConfigureAwait(false);
 
         await StorePreparation.RunAsync(
-            _node.Store, [.. _features.SelectMany(feature => feature.Migrations), .. _ownMigrations], context.Waits,
+            _node.Store, [.. _features.SelectMany(feature => feature.Migrations), .. _ownMigrations], context.WaitsForDatabase,
             [.. _features.Select(feature => feature.Schema(context)).OfType<IPreparationStep>()], context.Stopping).ConfigureAwait(false);
 
         await EachAsync(feature => feature.BeforeJoiningAsync(context)).ConfigureAwait(false);
@@ -168,6 +168,7 @@ internal sealed class NodeStages
             {
                 if (failure.IsOfTheDatabase || life.StoreFault is not null) since = Stopwatch.GetTimestamp();
                 if (!_node.OwnsCluster) context.Waits(failure.Reason); // The application's node is not ours to restart.
+                else if (failure.IsOfTheDatabase) context.WaitsForDatabase(failure.Reason);
                 _node.WaitsFor = failure.Reason;
                 if (_node.OwnsCluster && Stopwatch.GetElapsedTime(since) > ProbePassesWithin)
                 {

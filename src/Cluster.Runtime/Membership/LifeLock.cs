@@ -6,8 +6,8 @@ namespace ActorCluster.Membership;
 /// <summary>Shows others that the holder of leases lives: a lock that ends with its process.</summary>
 internal sealed class LifeLock : IDisposable
 {
-    /// <summary>Tells one run of a PostgreSQL server from all others: a lock that was taken in another one proves nothing by being free.</summary>
-    public const string ThisServer = "CAST(extract(epoch FROM pg_postmaster_start_time()) * 1000000 AS BIGINT)";
+    /// <summary>A lock that was taken in another run of a PostgreSQL server proves nothing by being free.</summary>
+    public const string ThisServer = PostgresConnections.ThisServer;
 
     private readonly CancellationTokenSource _ended = new();
 

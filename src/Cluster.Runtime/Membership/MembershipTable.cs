@@ -290,7 +290,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         {
             if (_connection is not null) await _connection.DisposeAsync().ConfigureAwait(false); // Whatever it was in the middle of is undone.
             (_connection, _live) = (null, null); // A standby may have other settings under the same version.
-            throw new StoreUnavailableException(cause.Message, cause);
+            throw new StoreUnavailableException(StoreErrors.WithCauses(cause), cause);
         }
         finally
         {

@@ -28,6 +28,7 @@ internal sealed class NodeLife : IAsyncDisposable
     private readonly Judge _judge;
     private readonly ConcurrentDictionary<string, long> _suspects = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<long, bool> _expected = [];
+    private readonly DistinctReasons _storeReasons = new();
     private readonly SemaphoreSlim _wake = new(0);
     private readonly TaskCompletionSource _joined = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource<NodeEnd> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -334,8 +335,9 @@ internal sealed class NodeLife : IAsyncDisposable
         if (isFirst)
         {
             _storeAwaySince = Stopwatch.GetTimestamp();
-            _log.StoreAway(away.Message);
+            _storeReasons.Clear();
         }
+        if (_storeReasons.IsNew(away.Message)) _log.StoreAway(away.Message);
         _storeFault = away.Message;
         if (_times.StoreMissedMax > TimeSpan.Zero && Stopwatch.GetElapsedTime(_storeAwaySince) > _times.StoreMissedMax)
             End(new NodeEnd(ExitCodes.StoreMissed, $"the database has been unavailable for {_times.StoreMissedMax} (Cluster:Node:FrozenMax): {away.Message}", BeginsAnew: false));

@@ -62,6 +62,13 @@ internal static partial class NodeLog
     [LoggerMessage(1020, LogLevel.Information, "Writes to the database succeed again")]
     public static partial void WritesSucceed(this ILogger log);
 
+    [LoggerMessage(1060, LogLevel.Warning,
+        "The journal's sequence was behind its rows, as after a move by logical replication, and was raised to {Position}. Check other sequences too")]
+    public static partial void SequenceRaised(this ILogger log, long position);
+
+    [LoggerMessage(1061, LogLevel.Warning, "This node's findings cannot be stored, so actorcluster check lacks them: {Reason}")]
+    public static partial void FindingsNotStored(this ILogger log, string reason);
+
     [LoggerMessage(1021, LogLevel.Warning, "The database may have lost commits, as after a fail-over. Rooms and clients read it again")]
     public static partial void WentBack(this ILogger log);
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -36,15 +37,14 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
 
     private async Task LiveAsync()
     {
-        var store = StoreLocation.Of(options.Store);
+        var store = StorePasswordSetup.Apply(_system, StoreLocation.Of(options.Store));
         try
         {
-            var isTold = false;
+            var reasons = new DistinctReasons();
             var identity = new DatabaseIdentity(store);
             await StorePreparation.RunAsync(store, [NodeSchema.First], reason =>
             {
-                if (!isTold) _log.Waits(reason);
-                isTold = true;
+                if (reasons.IsNew(reason)) _log.Waits(reason);
             }, [identity], _stop.Token).ConfigureAwait(false);
             using var witnesses = new Witnesses(options.Downing.WitnessList, _log);
             var setup = NodeSetup.Of(_system);

@@ -3,18 +3,37 @@ using Npgsql;
 namespace ActorCluster.Storage;
 
 /// <summary>All connections of one node to PostgreSQL: one bounded pool for reads, and sessions that are held for one purpose each. Thread-safe.</summary>
-internal sealed class PostgresConnections(string connectionString, string schema) : IDisposable
+/// <remarks>
+/// A host name may lead to another server at any time, and for a while to a standby. So each new connection rejects a server that takes no
+/// writes, and the first one that reaches another server ends all connections to the former one.
+/// </remarks>
+internal sealed class PostgresConnections : IDisposable
 {
-    /// <summary>With the sessions that are held, five nodes stay below PostgreSQL's default of 100 connections.</summary>
-    public const int PoolSize = 8;
+    /// <summary>Tells one run of a server from all others, and so changes with each failover, switchover and move.</summary>
+    public const string ThisServer = "CAST(extract(epoch FROM pg_postmaster_start_time()) * 1000000 AS BIGINT)";
+
+    private const string WritableServer = $"SELECT CASE WHEN current_setting('transaction_read_only') = 'off' THEN {ThisServer} END";
 
     /// <summary>Each abandoned statement may keep a backend of the server, as while it waits for a synchronous standby.</summary>
     private const int AbandonedMax = 32;
 
-    private readonly Lock _lock = new();
-    private readonly Lazy<PostgresHosts> _hosts = new(() => new PostgresHosts(connectionString));
-    private readonly Dictionary<string, NpgsqlDataSource> _pools = [];
+    private readonly string _schema;
+    private readonly PostgresSources _sources;
+    private readonly Lazy<PostgresHosts> _hosts;
     private int _abandoned;
+
+    public PostgresConnections(string connectionString, string schema)
+    {
+        _schema = schema;
+        Login = new PostgresLogin(connectionString);
+        _sources = new PostgresSources(connectionString, Login, InitializePooled);
+        _hosts = new(() => new PostgresHosts(connectionString, host => _sources.OpenAsync(host, SessionKind.HostProbe)));
+    }
+
+    public PostgresLogin Login { get; }
+
+    /// <summary>For the tool, which may be sent to a standby on purpose. Of several hosts it still takes the primary.</summary>
+    public bool AcceptsStandby { get; set; }
 
     private PostgresHosts Hosts => _hosts.Value;
 
@@ -43,78 +62,65 @@ internal sealed class PostgresConnections(string connectionString, string schema
     public async ValueTask<(NpgsqlDataSource Pool, CancellationToken Left)> PoolAsync()
     {
         var host = Hosts.Current ?? await Hosts.FindAsync().ConfigureAwait(false);
-        return (PoolOf(host), host.Left);
+        return (_sources.Of(host.Host, SessionKind.Pooled), host.Left);
     }
 
     /// <summary>A closed connection of the pool, for Akka's journal. A node has found its host before the journal starts.</summary>
-    public NpgsqlConnection FromPool() => PoolOf(Hosts.Current ?? Hosts.FindAsync().GetAwaiter().GetResult()).CreateConnection();
+    public NpgsqlConnection FromPool() =>
+        _sources.Of((Hosts.Current ?? Hosts.FindAsync().GetAwaiter().GetResult()).Host, SessionKind.Pooled).CreateConnection();
 
     /// <summary>Closes the pool's connections. It opens new ones if it is used again.</summary>
-    public void Dispose()
-    {
-        lock (_lock)
-        {
-            foreach (var pool in _pools.Values) pool.Dispose();
-            _pools.Clear();
-        }
-    }
-
-    private NpgsqlDataSource PoolOf(PostgresHosts.Choice host)
-    {
-        lock (_lock)
-        {
-            if (_pools.TryGetValue(host.Host, out var known)) return known;
-            var text = KeptAlive(Hosts.For(host.Host));
-            text.Pooling = true;
-            text.NoResetOnClose = true; // A reset would undo the session's settings.
-            if (!text.ShouldSerialize("Maximum Pool Size")) text.MaxPoolSize = Math.Max(PoolSize, text.MinPoolSize);
-            var setup = SessionKind.Pooled.SetupOf(schema);
-            return _pools[host.Host] = new NpgsqlDataSourceBuilder(text.ConnectionString).UsePhysicalConnectionInitializer(
-                connection =>
-                {
-                    using var command = new NpgsqlCommand(setup, connection);
-                    command.ExecuteNonQuery();
-                },
-                connection => new StoreSession(connection, null, text.Timeout).RunAsync(setup)).Build();
-        }
-    }
+    public void Dispose() => _sources.Dispose();
 
     private async Task<StoreSession> OpenAsync(PostgresHosts.Choice host, SessionKind kind)
     {
-        var text = kind.IsProbed ? KeptAlive(Hosts.For(host.Host)) : Hosts.For(host.Host);
-        text.Pooling = false;
-        text.KeepAlive = 0;
-        text.Timeout = kind.ConnectSeconds;
-        text.CommandTimeout = 0; // On a timeout Npgsql would cancel the statement; see StoreSession.
-        text.ApplicationName = kind.Name;
-        var connection = new NpgsqlConnection(text.ConnectionString);
-        var session = new StoreSession(connection, null, kind.StatementSeconds) { Left = host.Left, Abandoned = Count };
+        var connection = await _sources.OpenAsync(host.Host, kind).ConfigureAwait(false);
+        var opening = Session(host.Left);
         try
         {
-            await connection.OpenAsync().ConfigureAwait(false);
-            if (Hosts.AreSeveral) await PostgresHosts.ExpectWritableAsync(connection).ConfigureAwait(false);
-            await session.RunAsync(kind.SetupOf(schema)).ConfigureAwait(false);
-            return session;
+            return Session(Admit(host, await opening.AskAsync(FirstStatement(kind)).ConfigureAwait(false)));
         }
         catch
         {
-            await session.DisposeAsync().ConfigureAwait(false);
+            await opening.DisposeAsync().ConfigureAwait(false);
             throw;
         }
+
+        StoreSession Session(CancellationToken left) => new(connection, null, kind.StatementSeconds) { Left = left, Abandoned = Count };
+    }
+
+    private void InitializePooled(string host, NpgsqlDataSourceBuilder pool)
+    {
+        var first = FirstStatement(SessionKind.Pooled);
+        var seconds = pool.ConnectionStringBuilder.Timeout;
+        pool.UsePhysicalConnectionInitializer(
+            connection =>
+            {
+                using var command = new NpgsqlCommand(first, connection);
+                AdmitPooled(command.ExecuteScalar());
+            },
+            async connection => AdmitPooled(await new StoreSession(connection, null, seconds).AskAsync(first).ConfigureAwait(false)));
+
+        void AdmitPooled(object? server) =>
+            Admit(Hosts.Current is { } current && current.Host == host ? current : throw new NpgsqlException(StoreSession.TakenOver), server);
+    }
+
+    private string FirstStatement(SessionKind kind) => $"{WritableServer}; {kind.SetupOf(_schema)}";
+
+    /// <summary>Takes the answer to <see cref="WritableServer"/>. Returns a token that is cancelled when that server is given up.</summary>
+    /// <exception cref="NpgsqlException">The server takes no writes.</exception>
+    private CancellationToken Admit(PostgresHosts.Choice host, object? answer)
+    {
+        if (AcceptsStandby && !Hosts.AreSeveral) return host.Left;
+        if (answer is not long server) throw new NpgsqlException(PostgresHosts.ReadOnly);
+        var (left, hasChanged) = host.Reached(server);
+        if (hasChanged) _sources.Of(host.Host, SessionKind.Pooled).Clear();
+        return left;
     }
 
     private void Count(Task abandoned)
     {
         Interlocked.Increment(ref _abandoned);
         abandoned.ContinueWith(_ => Interlocked.Decrement(ref _abandoned), TaskScheduler.Default);
-    }
-
-    /// <summary>Keeps firewalls from forgetting an idle connection, and ends one whose server has vanished.</summary>
-    private static NpgsqlConnectionStringBuilder KeptAlive(NpgsqlConnectionStringBuilder text)
-    {
-        text.TcpKeepAlive = true;
-        if (text.TcpKeepAliveTime == 0) text.TcpKeepAliveTime = 15;
-        if (text.TcpKeepAliveInterval == 0) text.TcpKeepAliveInterval = 5;
-        return text;
     }
 }

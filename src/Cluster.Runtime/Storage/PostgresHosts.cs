@@ -12,20 +12,20 @@ internal sealed class PostgresHosts
     public const string ReadOnly =
         "The database takes no writes: it is a standby, or in recovery. Promote it, or name the primary too (Host=db1,db2).";
 
-    private const int ProbeSeconds = 3;
-
     /// <summary>How long a host that takes writes waits for the answer of one that is listed before it.</summary>
     private static readonly TimeSpan Precedence = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
-    private readonly string _connectionString;
+    private readonly Func<string, Task<NpgsqlConnection>> _open;
     private readonly string[] _hosts;
     private volatile Choice? _current;
     private Task<Choice>? _search;
 
-    public PostgresHosts(string connectionString)
+    /// <param name="connectionString">Names the hosts.</param>
+    /// <param name="open">Connects to one of them, for a probe.</param>
+    public PostgresHosts(string connectionString, Func<string, Task<NpgsqlConnection>> open)
     {
-        _connectionString = connectionString;
+        _open = open;
         var text = new NpgsqlConnectionStringBuilder(connectionString);
         // The tool may be sent to a standby on purpose; that choice stays Npgsql's.
         var wantsPrimary = text.TargetSessionAttributes is null or "read-write" or "primary";
@@ -45,22 +45,6 @@ internal sealed class PostgresHosts
         lock (_lock) return _search is { IsCompleted: false } running ? running : _search = Task.Run(SearchAsync);
     }
 
-    /// <summary>The connection string for one host.</summary>
-    public NpgsqlConnectionStringBuilder For(string host)
-    {
-        var text = new NpgsqlConnectionStringBuilder(_connectionString) { Host = host, Enlist = false };
-        text.Remove("Search Path"); // Set in the session instead: PgBouncer refuses it as a startup parameter.
-        if (!host.Contains(',', StringComparison.Ordinal)) text.Remove("Target Session Attributes");
-        return text;
-    }
-
-    /// <exception cref="NpgsqlException">The server is read-only.</exception>
-    public static async Task ExpectWritableAsync(NpgsqlConnection connection)
-    {
-        await using var command = new NpgsqlCommand("SHOW transaction_read_only", connection) { CommandTimeout = ProbeSeconds };
-        if (await command.ExecuteScalarAsync().ConfigureAwait(false) is not "off") throw new NpgsqlException(ReadOnly);
-    }
-
     private async Task<Choice> SearchAsync()
     {
         // The host in use comes first: if it has recovered, a promoted standby beside it is another database.
@@ -75,7 +59,7 @@ internal sealed class PostgresHosts
 
         var failures = probes.ConvertAll(probe => probe.Result!);
         throw failures.Find(cause => cause is PostgresException { IsTransient: false })
-            ?? new NpgsqlException(string.Join(" ", hosts.Zip(failures, (host, cause) => $"{host}: {cause.Message.TrimEnd('.')}.")));
+            ?? new NpgsqlException(string.Join(" ", hosts.Zip(failures, (host, cause) => $"{host}: {StoreErrors.Describe(cause)}.")));
     }
 
     private Choice Choose(string host)
@@ -90,15 +74,11 @@ internal sealed class PostgresHosts
     /// <returns>Why the host cannot be used; null if it can.</returns>
     private async Task<Exception?> ProbeAsync(string host)
     {
-        var text = For(host);
-        text.Pooling = false;
-        text.Timeout = ProbeSeconds;
         try
         {
-            await using var connection = new NpgsqlConnection(text.ConnectionString);
-            await connection.OpenAsync().ConfigureAwait(false);
-            await ExpectWritableAsync(connection).ConfigureAwait(false);
-            return null;
+            await using var connection = await _open(host).ConfigureAwait(false);
+            await using var command = new NpgsqlCommand("SHOW transaction_read_only", connection) { CommandTimeout = SessionKind.HostProbe.StatementSeconds };
+            return await command.ExecuteScalarAsync().ConfigureAwait(false) is "off" ? null : new NpgsqlException(ReadOnly);
         }
         catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
         {
@@ -110,6 +90,7 @@ internal sealed class PostgresHosts
     internal sealed class Choice(string host)
     {
         private readonly CancellationTokenSource _left = new();
+        private (long Id, CancellationTokenSource Left)? _server;
 
         public string Host => host;
 
@@ -117,5 +98,19 @@ internal sealed class PostgresHosts
         public CancellationToken Left => _left.Token;
 
         public void Leave() => _ = _left.CancelAsync();
+
+        /// <summary>Notes which server a new connection has found behind the host's name.</summary>
+        /// <returns>A token that is cancelled when this host or this server is given up, and whether another server was there before.</returns>
+        public (CancellationToken Left, bool HasChanged) Reached(long server)
+        {
+            lock (_left)
+            {
+                var before = _server;
+                if (before?.Id == server) return (before.Value.Left.Token, false);
+                _server = (server, CancellationTokenSource.CreateLinkedTokenSource(Left));
+                _ = before?.Left.CancelAsync();
+                return (_server.Value.Left.Token, before is not null);
+            }
+        }
     }
 }

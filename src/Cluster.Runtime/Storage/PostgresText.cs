@@ -43,8 +43,11 @@ internal static partial class PostgresText
         {
             var read = IsUrl(text) ? Of(PairsOfUrl(text)) : IsKeywords(text) ? Of(PairsOfKeywords(text)) : new NpgsqlConnectionStringBuilder(text);
             if (string.IsNullOrEmpty(read.Host)) throw new FormatException("it names no Host");
+            if (read.RootCertificate == "system") TrustTheSystem(read);
             // Text that has slipped into the host would be logged.
-            return read.Host.AsSpan().ContainsAny("=@;?") ? throw new FormatException("its Host is no host name") : read;
+            return Hosts(read).Any(host => host.AsSpan().ContainsAny(PostgresHostName.IsSocket(host) ? "=;?" : "=@;?"))
+                ? throw new FormatException("its Host is no host name")
+                : read;
         }
         catch (Exception cause) when (cause is ArgumentException or InvalidCastException or OverflowException or KeyNotFoundException)
         {
@@ -53,6 +56,15 @@ internal static partial class PostgresText
                 ? $"the value of {key} is not valid"
                 : "it has an unknown keyword, or a value with ';' that is not in quotes");
         }
+    }
+
+    private static string[] Hosts(NpgsqlConnectionStringBuilder read) => (read.Host ?? "").Split(',', StringSplitOptions.TrimEntries);
+
+    /// <summary>Npgsql does so when no file is named. As in libpq, this setting asks for full verification unless a mode is given.</summary>
+    private static void TrustTheSystem(NpgsqlConnectionStringBuilder read)
+    {
+        read.RootCertificate = null;
+        if (!read.ShouldSerialize("SSL Mode") && !Hosts(read).All(PostgresHostName.IsSocket)) read.SslMode = SslMode.VerifyFull;
     }
 
     /// <summary>Npgsql's form has a semicolon after its first value.</summary>
@@ -71,9 +83,19 @@ internal static partial class PostgresText
     {
         if (Url().Match(text) is not { Success: true } url)
             throw new FormatException("it is no valid URL; encode special characters in the password, as %2F for '/'");
-        (string Key, string Value)[] parts = [.. ((string[])["user", "password", "host", "dbname"]).Select(key => (key, url.Groups[key].Value))];
-        var query = url.Groups["query"].Value.Split('&', StringSplitOptions.RemoveEmptyEntries).Select(pair => pair.Split('=', 2));
-        return parts.Concat(query.Select(pair => (pair[0], pair.ElementAtOrDefault(1) ?? ""))).Select(part => (part.Item1, Uri.UnescapeDataString(part.Item2)));
+        var query = url.Groups["query"].Value.Split('&', StringSplitOptions.RemoveEmptyEntries).Select(pair => pair.Split('=', 2))
+            .Select(pair => (Key: pair[0], Value: Uri.UnescapeDataString(pair.ElementAtOrDefault(1) ?? ""))).ToList();
+        var (host, port) = (Part("host"), "");
+        // The port stands by itself where it belongs to a socket, or to a host that a parameter names.
+        if (Port().Match(url.Groups["host"].Value) is { Success: true } one
+            && (PostgresHostName.IsSocket(host) || one.Groups["host"].Length == 0 || query.Exists(pair => pair.Key == "host")))
+        {
+            host = Uri.UnescapeDataString(one.Groups["host"].Value);
+            port = one.Groups["port"].Value;
+        }
+        return [("user", Part("user")), ("password", Part("password")), ("host", host), ("port", port), ("dbname", Part("dbname")), .. query];
+
+        string Part(string name) => Uri.UnescapeDataString(url.Groups[name].Value);
     }
 
     private static NpgsqlConnectionStringBuilder Of(IEnumerable<(string Key, string Value)> pairs)
@@ -84,11 +106,11 @@ internal static partial class PostgresText
         {
             var key = s_keys.GetValueOrDefault(typed) ?? throw new FormatException($"it has a parameter other than {string.Join(", ", s_keys.Keys)}");
             if (key == "Port" && value.Contains(',', StringComparison.Ordinal)) ports = value.Split(',');
-            else if (key == "Root Certificate" && value == "system") continue; // What Npgsql does anyway.
             else read[key] = key == "SSL Mode" ? value.Replace("-", "", StringComparison.Ordinal) : value;
         }
 
-        if (ports.Length > 0) read.Host = string.Join(',', (read.Host ?? "").Split(',').Zip(ports, (host, port) => $"{host}:{port}"));
+        if (ports.Length > 0) read.Host = string.Join(',', Hosts(read).Zip(ports, PostgresHostName.Join));
+        if (Hosts(read).All(PostgresHostName.IsSocket)) read.Remove("SSL Mode"); // libpq ignores it for a socket, where no server offers TLS.
         if (string.IsNullOrEmpty(read.SearchPath) && SearchPath().Match(read.Options ?? "") is { Success: true } path) read.SearchPath = path.Groups[1].Value;
         return read;
     }
@@ -98,13 +120,16 @@ internal static partial class PostgresText
 
     [GeneratedRegex("""
         ^[a-z]+:// (?: (?<user>[^:/?@]*) (?: :(?<password>[^/?]*) )? @ )?
-        (?<host> (?: (?: \[[0-9a-f:.]+\] | [\w.%-]+ ) (?: :\d+ )? (?: ,(?!/) | (?=[/?]|$) ) )* )
+        (?<host> (?: (?: (?: \[[0-9a-f:.]+ (?: %[\w.-]+ )? \] | [\w.%-]+ ) (?: :\d+ )? | :\d+ ) (?: ,(?!/) | (?=[/?]|$) ) )* )
         (?: /(?<dbname>[^?@]*) )? (?: \?(?<query>.*) )? $
         """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace, matchTimeoutMilliseconds: 1_000)]
     private static partial Regex Url();
 
     [GeneratedRegex(@"(?<key>\w+)\s*=\s*(?:'(?<value>(?:\\.|[^'\\])*)'|(?<value>(?:\\.|[^\s'\\])(?:\\.|[^\s\\])*))\s*")]
     private static partial Regex Keyword();
+
+    [GeneratedRegex(@"^(?<host>[^,]*):(?<port>\d+)$")]
+    private static partial Regex Port();
 
     [GeneratedRegex(@"search_path=(\w+)(?:\s|$)")]
     private static partial Regex SearchPath();

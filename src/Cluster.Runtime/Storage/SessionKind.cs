@@ -28,6 +28,9 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
     public static readonly SessionKind LeaseLock =
         new("actorcluster leases", 3, 3, "tcp_keepalives_idle=60 tcp_keepalives_interval=120 tcp_keepalives_count=60 tcp_user_timeout=0") { IsProbed = false };
 
+    /// <summary>Asks one of several hosts whether it takes writes.</summary>
+    public static readonly SessionKind HostProbe = new("actorcluster probe", 3, 3, "");
+
     /// <summary>Reads. Only its settings count; the timeouts are those of the connection string.</summary>
     public static readonly SessionKind Pooled = new("", 0, 0, "");
 
@@ -40,7 +43,8 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
         var values = $"idle_session_timeout=0 {Settings}".Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(setting => setting.Split('='));
         return $"""
             SELECT set_config(name, value, false)
-            FROM (VALUES ('search_path', '{schema}'), {string.Join(", ", values.Select(pair => $"('{pair[0]}', '{pair[1]}')"))}) settings(name, value)
+            FROM (VALUES ('search_path', '{schema}'), ('default_transaction_isolation', 'read committed'),
+                {string.Join(", ", values.Select(pair => $"('{pair[0]}', '{pair[1]}')"))}) settings(name, value)
             WHERE current_setting(name, true) IS NOT NULL
             """;
     }

@@ -31,7 +31,18 @@ internal static class StoreErrors
         : null;
 
     /// <summary>The driver's own words, without the details that may quote stored values.</summary>
-    public static string Describe(Exception cause) => (cause is PostgresException server ? server.MessageText : cause.Message).TrimEnd('.');
+    public static string Describe(Exception cause) => (cause is PostgresException server ? server.MessageText : WithCauses(cause)).TrimEnd('.');
+
+    /// <summary>The message, followed by those of the inner errors: Npgsql says only "Failed to connect", and leaves the reason to them.</summary>
+    public static string WithCauses(Exception cause)
+    {
+        var text = cause.Message;
+        for (var inner = cause.InnerException; inner is not null; inner = inner.InnerException)
+        {
+            if (!text.Contains(inner.Message.TrimEnd('.'), StringComparison.Ordinal)) text = $"{text.TrimEnd('.')}: {inner.Message}";
+        }
+        return text;
+    }
 
     /// <summary>Akka's journal wraps what the driver throws.</summary>
     private static Exception? Find(Exception? cause, Func<Exception, bool> fits) => cause is null || fits(cause) ? cause : Find(cause.InnerException, fits);

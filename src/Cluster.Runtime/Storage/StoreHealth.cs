@@ -12,6 +12,7 @@ internal sealed class StoreHealth
     private int _commits;
     private long _progressAt;
     private int _isSuspect;
+    private long _raisedTo;
 
     /// <summary>Why the last probe could not write; null if it could.</summary>
     public string? ProbeFailure { get; set; }
@@ -47,6 +48,11 @@ internal sealed class StoreHealth
 
     /// <summary>Whether a probe is due. Clears the suspicion.</summary>
     public bool TakeSuspicion() => Interlocked.Exchange(ref _isSuspect, 0) == 1 || ProbeFailure is not null;
+
+    public void SequenceRaised(long position) => Volatile.Write(ref _raisedTo, position);
+
+    /// <summary>The position to which the journal's sequence was raised since the last call; 0 if it was not.</summary>
+    public long TakeRaisedSequence() => Interlocked.Exchange(ref _raisedTo, 0);
 
     public void CommitBegins()
     {

@@ -27,7 +27,7 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
         {
             store.Health.Saw(cause);
             await CloseAsync().ConfigureAwait(false);
-            throw new StoreUnavailableException(cause.Message, cause);
+            throw new StoreUnavailableException(StoreErrors.WithCauses(cause), cause);
         }
         finally
         {

@@ -41,7 +41,9 @@ internal static partial class StoreLocation
         var schema = text.SearchPath is { Length: > 0 } named ? named : DefaultSchema;
         text.SearchPath = schema;
         if (text.Host!.Contains(',', StringComparison.Ordinal)) text.TargetSessionAttributes ??= "read-write"; // A standby answers too, and takes no writes.
-        return new StoreAddress(true, text.ConnectionString, schema);
+        var address = new StoreAddress(true, text.ConnectionString, schema);
+        address.Postgres.Login.File = store.PostgresFile;
+        return address;
     }
 
     public static StoreAddress OfFile(string path) =>

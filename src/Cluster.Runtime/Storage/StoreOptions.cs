@@ -1,9 +1,10 @@
+using ActorCluster.Common;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Hosting;
 
 /// <summary>The cluster's database. Set one of the two properties.</summary>
-public sealed class StoreOptions
+public sealed class StoreOptions : IRereadsSecret
 {
     /// <summary>SQLite file, for nodes on one machine.</summary>
     public string Sqlite { get; set; } = "";
@@ -18,7 +19,12 @@ public sealed class StoreOptions
     /// <inheritdoc cref="StoreAddress.Reach" />
     internal Func<Task> Reach { get; set; } = static () => Task.CompletedTask;
 
+    /// <summary>The file that <see cref="Postgres"/> was read from; null for none.</summary>
+    internal string? PostgresFile { get; private set; }
+
     internal bool IsEmpty => Sqlite.Length == 0 && Postgres.Length == 0;
+
+    void IRereadsSecret.CameFrom(string path) => PostgresFile = path;
 
     internal IEnumerable<string> Faults()
     {

@@ -69,7 +69,7 @@ internal static class StorePreparation
                         ? $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnly}"
                     : cause is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable }
                         ? "a migration waits for a table that another session has locked"
-                    : $"{StoreLocation.Describe(store)} does not answer: {cause.Message}");
+                    : $"{StoreLocation.Describe(store)} does not answer: {StoreErrors.WithCauses(cause)}");
             }
             await Task.Delay(Pause, cancel).ConfigureAwait(false);
         }
@@ -91,7 +91,6 @@ internal static class StorePreparation
     {
         var transaction = await db.BeginAsync().ConfigureAwait(false);
         if (!store.IsPostgres) return transaction;
-        await PostgresHosts.ExpectWritableAsync((NpgsqlConnection)db.Connection).ConfigureAwait(false);
         await db.RunAsync($"SELECT pg_advisory_xact_lock({TablesLock})").ConfigureAwait(false);
         return transaction;
     }

@@ -13,6 +13,8 @@ namespace ActorCluster.Storage;
 /// <param name="secondsMax">For one statement; 0 for no limit.</param>
 internal sealed class StoreSession(DbConnection connection, DbTransaction? transaction, int secondsMax = 0) : IAsyncDisposable
 {
+    public const string TakenOver = "Another database host has taken over.";
+
     private const int StatementsMax = 1_000;
 
     private Task? _abandoned;
@@ -96,7 +98,7 @@ internal sealed class StoreSession(DbConnection connection, DbTransaction? trans
         if (running.IsCompleted) return await running.ConfigureAwait(false);
         _abandoned = running;
         Abandoned?.Invoke(running);
-        throw new TimeoutException(Left.IsCancellationRequested ? "Another database host has taken over." : $"No answer within {secondsMax} s.");
+        throw new TimeoutException(Left.IsCancellationRequested ? TakenOver : $"No answer within {secondsMax} s.");
     }
 
     public DbCommand Command(string sql, params (string Name, object? Value)[] values)

@@ -40,7 +40,7 @@ internal sealed partial class StandaloneOptions
     public static StoreAddress StoreOf(ActorSystem system) =>
         NodeSetup.Of(system)?.Node is { } node && (node.OwnsCluster || !system.Settings.Config.HasPath("actorcluster.store"))
             ? node.Store
-            : StoreLocation.Of(Of(system.Settings.Config).Store);
+            : StorePasswordSetup.Apply(system, StoreLocation.Of(Of(system.Settings.Config).Store));
 
     /// <summary>A text with <c>actorcluster.downing.quorum-size</c> in place of <c>Cluster:Downing:QuorumSize</c>.</summary>
     public static string Spelled(string text) =>

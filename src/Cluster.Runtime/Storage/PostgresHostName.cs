@@ -1,0 +1,29 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace ActorCluster.Storage;
+
+/// <summary>One host of a connection string: a name, an address or the folder of a Unix socket, with or without a port.</summary>
+internal static partial class PostgresHostName
+{
+    /// <summary>A folder, or a name in Linux's abstract namespace.</summary>
+    public static bool IsSocket(string host) => host.StartsWith('@') || Path.IsPathRooted(host);
+
+    /// <summary>An IPv6 address has a port only after brackets, and is returned without them.</summary>
+    public static (string Name, int? Port) Split(string host)
+    {
+        var parts = WithPort().Match(host);
+        var name = parts.Groups["name"].Value;
+        var hasPort = parts.Success && (IsSocket(name) || !IsBareIPv6(name));
+        return hasPort ? (Unbracketed(name), int.Parse(parts.Groups["port"].Value, CultureInfo.InvariantCulture)) : (Unbracketed(host), null);
+    }
+
+    public static string Join(string name, string port) => !IsSocket(name) && IsBareIPv6(name) ? $"[{name}]:{port}" : $"{name}:{port}";
+
+    private static bool IsBareIPv6(string name) => name.Contains(':', StringComparison.Ordinal) && !name.StartsWith('[');
+
+    private static string Unbracketed(string name) => name is ['[', .. var address, ']'] ? address : name;
+
+    [GeneratedRegex("^(?<name>.*):(?<port>[0-9]{1,5})$")]
+    private static partial Regex WithPort();
+}

@@ -1,0 +1,58 @@
+using ActorCluster.Backups;
+using ActorCluster.Hosting;
+using ActorCluster.Storage;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Shared;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Storage;
+
+[Trait(Needs.Name, Needs.Postgres)]
+public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelper output) : IClassFixture<PostgresServer>
+{
+    private readonly string _name = PostgresServer.NewSchema();
+    private volatile string? _token;
+
+    [Fact]
+    public async Task Tokens_reach_the_host_probes_the_sessions_the_pool_and_backups_and_a_failing_callback_is_named()
+    {
+        server.Execute($"CREATE ROLE {_name} LOGIN SUPERUSER PASSWORD 'T0ken-1'");
+        await using var net = new TestNet(output) { With = akka => akka.WithStorePassword(TokenAsync) };
+        var ann = net.Start("ann", $"Host={server.Folder}/absent,{server.Host};Username={_name};Database=postgres;Search Path={_name}");
+        await net.NotedAsync("The callback of WithStorePassword failed: The token service is down");
+        _token = "T0ken-1";
+        await ann.ServesWithAsync();
+        await ann.Rooms.JoinAsync("raku", "eve");
+
+        server.Execute($"ALTER ROLE {_name} PASSWORD 'T0ken-2'");
+        _token = "T0ken-2";
+        server.Execute($"SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE usename = '{_name}'");
+
+        var once = Guid.NewGuid();
+        await TestNet.AnswerAsync(() => ann.Rooms.SayAsync("raku", "eve", "hello", once));
+        Assert.Equal("hello", (await TestNet.AnswerAsync(() => ann.Rooms.HistoryAsync("raku")))[^1].Text);
+        await Backup.MakeAsync(ann.Node.Store, new BackupShelf(Path.Combine(net.Folder, "backups")), DateTimeOffset.UtcNow, default);
+        Assert.DoesNotContain(net.Notes, note => note.Contains("T0ken", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_blocking_connections_of_Akkas_journal_get_the_token_too()
+    {
+        server.Execute($"CREATE ROLE {_name} LOGIN PASSWORD 'T0ken-1'");
+        _token = "T0ken-1";
+        var store = StoreLocation.Of(new StoreOptions { Postgres = $"{server.ConnectionString};Username={_name}" });
+        new StorePasswordSetup(TokenAsync).ApplyTo(store);
+        using var connections = store.Postgres;
+        using var connection = connections.FromPool();
+
+        connection.Open();
+
+        Assert.Equal(_name, server.Execute($"SELECT usename FROM pg_stat_activity WHERE pid = {connection.ProcessID}"));
+    }
+
+    private async ValueTask<string> TokenAsync(CancellationToken cancel)
+    {
+        await Task.Yield();
+        return _token ?? throw new HttpRequestException("The token service is down.");
+    }
+}
