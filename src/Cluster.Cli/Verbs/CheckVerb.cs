@@ -38,6 +38,7 @@ internal static class CheckVerb
         if (store.Tables.Contains(JournalSchema.Journal) || store.Tables.Contains(JournalSchema.Snapshots))
         {
             found.AddRange([.. await exam.DoublesAsync().ConfigureAwait(false), .. await exam.GapsAsync().ConfigureAwait(false)]);
+            found.AddRange(await exam.SequenceAsync().ConfigureAwait(false));
             events = await store.Db.CountAsync($"SELECT count(*) FROM {store.Address.Table(JournalSchema.Journal)}").ConfigureAwait(false);
         }
         return Report(store.Address, found, events, output);

@@ -10,7 +10,7 @@ namespace ActorCluster.Diagnostics;
 /// <summary>Checks the node, its regions and the database for as long as the node runs.</summary>
 internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFeature> regions) : NodeFeature
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("findings", 1, FindingTable.Statements)];
+    public static readonly IReadOnlyList<Migration> Tables = [new("findings", 1, FindingTable.Statements), new("findings", 2, FindingTable.ReplicaIdentity)];
 
     private volatile NodeDiagnostics? _diagnostics;
 

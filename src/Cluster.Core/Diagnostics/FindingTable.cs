@@ -12,6 +12,10 @@ internal static class FindingTable
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [$"CREATE TABLE IF NOT EXISTS {store.Table(Name)}(life BIGINT NOT NULL, kind TEXT NOT NULL, is_fault INTEGER NOT NULL, said TEXT NOT NULL)"];
 
+    /// <summary>It has no key, and PostgreSQL deletes no rows from such a table while a publication includes it.</summary>
+    public static IReadOnlyList<string> ReplicaIdentity(StoreAddress store) =>
+        store.IsPostgres ? [$"ALTER TABLE {store.Table(Name)} REPLICA IDENTITY FULL"] : [];
+
     /// <summary>In place of what this life has said before.</summary>
     public static async Task<bool> WriteAsync(StoreSession db, StoreAddress store, long life, IEnumerable<Finding> findings)
     {

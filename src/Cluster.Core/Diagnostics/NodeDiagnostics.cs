@@ -26,6 +26,7 @@ internal sealed class NodeDiagnostics(
 
     private readonly RegionChecks _regions = new(system);
     private long _disturbedAt;
+    private int _failedWrites;
     private Dictionary<string, int> _orphans = [];
     private HashSet<RegionChecks.Twin> _twins = [];
     private List<Finding> _ofStore = [];
@@ -78,8 +79,13 @@ internal sealed class NodeDiagnostics(
         {
             await line.WriteAsync(db => FindingTable.WriteAsync(db, store, life.Self.Id, ofNode)).ConfigureAwait(false);
             _written = ofNode;
+            _failedWrites = 0;
         }
-        catch (StoreUnavailableException) { } // In the next round.
+        catch (StoreUnavailableException failed)
+        {
+            // The next round tries again. An outage is reported elsewhere, and one failure may be the start of one.
+            if (life.StoreFault is null && ++_failedWrites == 2) log.FindingsNotStored(failed.Message);
+        }
     }
 
     private async Task<List<Finding>> OfStoreAsync(StoreChecks exam)

@@ -59,6 +59,14 @@ internal sealed class StoreChecks(StoreSession db, StoreAddress store)
         UNION ALL SELECT 'connections' WHERE (SELECT sum(numbackends) FROM pg_stat_database) > 0.9 * CAST(current_setting('max_connections') AS integer)
         """).ConfigureAwait(false);
 
+    /// <summary>A sequence of positions that is behind the journal. Quick.</summary>
+    public async Task<List<Finding>> SequenceAsync()
+    {
+        var sequence = new JournalSequence(store);
+        if (!store.IsPostgres || await sequence.IsBehindAsync(db).ConfigureAwait(false) is not true) return [];
+        return [Finding.OfSettings($"The journal's sequence is behind its rows, and nodes before 0.3.0 do not raise it. {sequence.Fix}")];
+    }
+
     /// <summary>Has the database read all that it stores. Slow.</summary>
     public async Task<List<Finding>> DamageAsync()
     {

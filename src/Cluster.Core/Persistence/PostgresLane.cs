@@ -8,6 +8,8 @@ namespace ActorCluster.Persistence;
 /// <summary>One connection of <see cref="PostgresWriter"/>, opened again after a failure. One call at a time.</summary>
 internal sealed class PostgresLane : IAsyncDisposable
 {
+    private const int AttemptsMax = 3;
+
     /// <summary>A proxy or an administrator may have ended a connection that was idle for so long, so it is tried before a write relies on it.</summary>
     private static readonly TimeSpan DoubtfulAfter = TimeSpan.FromSeconds(5);
 
@@ -19,6 +21,7 @@ internal sealed class PostgresLane : IAsyncDisposable
     ];
 
     private readonly StoreAddress _store;
+    private readonly JournalSequence _sequence;
     private readonly string _insert;
     private readonly string _insertTagged;
     private StoreSession? _db;
@@ -28,6 +31,7 @@ internal sealed class PostgresLane : IAsyncDisposable
     public PostgresLane(StoreAddress store)
     {
         _store = store;
+        _sequence = new JournalSequence(store);
         var table = store.Table(JournalSchema.Journal);
         // All or nothing: no row where one actor's events do not follow on.
         _insert = $"""
@@ -36,9 +40,10 @@ internal sealed class PostgresLane : IAsyncDisposable
             WHERE NOT EXISTS (
                 SELECT FROM unnest($7, $8) f(id, seq)
                 WHERE NOT EXISTS (SELECT FROM {table} j WHERE j.persistence_id = f.id AND j.sequence_number = f.seq))
+            RETURNING {_sequence.Guard}
             """;
         _insertTagged = $"""
-            WITH j AS ({_insert} RETURNING ordering, persistence_id, sequence_number),
+            WITH j AS ({_insert} AS guard, ordering, persistence_id, sequence_number),
             t AS (INSERT INTO {store.Table(JournalSchema.Tags)}(ordering_id, tag, persistence_id, sequence_nr)
                 SELECT ordering, tag, persistence_id, sequence_number
                 FROM j JOIN unnest($9, $10, $11) t(id, seq, tag) ON id = persistence_id AND seq = sequence_number
@@ -50,24 +55,21 @@ internal sealed class PostgresLane : IAsyncDisposable
     /// <summary>False where they do not all continue their journals; then nothing was written.</summary>
     public async Task<bool> TryInsertAsync(List<EventsWork> writes)
     {
-        try
+        for (var attempt = 1; ; attempt++)
         {
-            var db = await SessionAsync().ConfigureAwait(false);
-            if (writes.TrueForAll(w => w.Beside.Count == 0)) return await InsertAsync(db, writes).ConfigureAwait(false);
-            await using var transaction = await db.BeginAsync().ConfigureAwait(false);
-            if (!await InsertAsync(db, writes).ConfigureAwait(false)) return false;
-            await db.RunAllAsync(writes.SelectMany(w => w.Beside)).ConfigureAwait(false);
-            await transaction.CommitAsync().ConfigureAwait(false);
-            return true;
-        }
-        catch (PostgresException conflict) when (conflict.SqlState == PostgresErrorCodes.UniqueViolation)
-        {
-            return false;
-        }
-        catch (Exception)
-        {
-            await DisposeAsync().ConfigureAwait(false);
-            throw;
+            try
+            {
+                return await TryInsertAsync(await SessionAsync().ConfigureAwait(false), writes).ConfigureAwait(false);
+            }
+            catch (PostgresException error) when (attempt < AttemptsMax && (JournalSequence.IsOfTheGuard(error) || IsDuplicateInJournal(error)))
+            {
+                await DisposeAsync().ConfigureAwait(false); // The position was not free. The next session raises the sequence.
+            }
+            catch (Exception)
+            {
+                await DisposeAsync().ConfigureAwait(false);
+                throw;
+            }
         }
     }
 
@@ -100,7 +102,35 @@ internal sealed class PostgresLane : IAsyncDisposable
         if (_db is not null && !(_db.IsUsable && (Stopwatch.GetElapsedTime(_usedAt) < DoubtfulAfter || await AnswersAsync(_db).ConfigureAwait(false))))
             await DisposeAsync().ConfigureAwait(false);
         _usedAt = Stopwatch.GetTimestamp();
-        return _db ??= await _store.OpenAsync(SessionKind.Writer).ConfigureAwait(false);
+        if (_db is not null) return _db;
+        _db = await _store.OpenAsync(SessionKind.Writer).ConfigureAwait(false);
+        await _sequence.CatchUpAsync(_db).ConfigureAwait(false);
+        return _db;
+    }
+
+    private static bool IsDuplicateInJournal(PostgresException error) =>
+        error is { SqlState: PostgresErrorCodes.UniqueViolation, TableName: JournalSchema.Journal };
+
+    private async Task<bool> TryInsertAsync(StoreSession db, List<EventsWork> writes)
+    {
+        try
+        {
+            if (writes.TrueForAll(w => w.Beside.Count == 0)) return await InsertAsync(db, writes).ConfigureAwait(false);
+            await using var transaction = await db.BeginAsync().ConfigureAwait(false);
+            if (!await InsertAsync(db, writes).ConfigureAwait(false)) return false;
+            await db.RunAllAsync(writes.SelectMany(w => w.Beside)).ConfigureAwait(false);
+            await transaction.CommitAsync().ConfigureAwait(false);
+            return true;
+        }
+        catch (PostgresException duplicate) when (IsDuplicateInJournal(duplicate))
+        {
+            // Only the key on id and sequence number shows another owner. It may have been recreated under any name.
+            var key = await db.AskAsync(
+                "SELECT pg_get_indexdef(to_regclass(format('%I.%I', @schema, @key)))",
+                ("schema", _store.Schema), ("key", duplicate.ConstraintName)).ConfigureAwait(false);
+            if (key is string definition && definition.Contains("sequence_number", StringComparison.Ordinal)) return false;
+            throw;
+        }
     }
 
     private static async Task<bool> AnswersAsync(StoreSession db)

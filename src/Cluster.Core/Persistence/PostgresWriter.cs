@@ -50,7 +50,7 @@ internal sealed class PostgresWriter : IStoreWriter
         {
             if (await lane.TryInsertAsync(writes).ConfigureAwait(false)) return;
         }
-        catch (PostgresException data) when (writes.Count > 1 && data.SqlState is ['2', '2', ..] or ['5', '4', ..])
+        catch (PostgresException data) when (writes.Count > 1 && data.SqlState is ['2', '2' or '3', ..] or ['5', '4', ..])
         {
             // A value that the database does not take: whose it is, the halves tell.
         }

@@ -18,6 +18,7 @@ internal sealed class WriteWatch(JournalStore journal, string node, ILogger log)
         var health = journal.Address.Health;
         for (; ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
         {
+            if (health.TakeRaisedSequence() is > 0 and var position) log.SequenceRaised(position);
             if (!health.TakeSuspicion()) continue;
             var before = health.ProbeFailure;
             // Twice, since each of the writer's connections may have been lost.
