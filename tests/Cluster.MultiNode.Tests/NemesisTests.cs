@@ -59,7 +59,9 @@ public sealed class NemesisTests(ITestOutputHelper output)
         Assert.Empty(FaultKinds.All.Except(seen));
     }
 
-    private async Task<JsonElement> RunAsync(params string[] arguments)
+    private Task<JsonElement> RunAsync(params string[] arguments) => RunAsync(output, arguments);
+
+    internal static async Task<JsonElement> RunAsync(ITestOutputHelper output, params string[] arguments)
     {
         using var folder = new TestFolder();
         var log = folder.At("nemesis.log");

@@ -9,7 +9,7 @@ namespace ActorCluster.MultiNode.Tests.Nemesis;
 /// <summary>Receives the cluster's feed as webhooks, and compares it with the journal.</summary>
 internal sealed class FeedWitness : IDisposable
 {
-    private const string Url = "http://10.77.0.254:8099/";
+    private const string Url = $"http://{NemesisNetwork.OwnAddress}:8099/";
 
     private readonly HttpListener _listener = new() { Prefixes = { Url } };
     private readonly Dictionary<string, long> _heads = [];

@@ -17,6 +17,10 @@ internal sealed record NodePlace(string Link, Uri Clients, IReadOnlyList<string>
 internal sealed class NemesisNetwork
 {
     public const int StorePort = 5432;
+
+    /// <summary>Of this process, on the bridge.</summary>
+    public const string OwnAddress = "10.77.0.254";
+
     private const int LinkPort = 8091;
     private readonly Dictionary<string, string> _notInjected = [];
     private readonly int _nodes;

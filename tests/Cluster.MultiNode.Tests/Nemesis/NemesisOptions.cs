@@ -93,6 +93,7 @@ internal sealed record NemesisOptions
                 ? value
                 : throw new FormatException($"{arguments[i - 1]} is '{arguments[i]}'; give {least} to {most}.");
         }
+        if (options is { Scenario: Switchover.Name, ExistingCluster: not null }) throw new FormatException("The scenario switchover needs the sample server.");
         return options is { Before: not null, Scenario: not null } and not { Scenario: "rolling", Runs: 1 }
             ? throw new FormatException("--before goes with mixed faults, or with one run of the scenario rolling.")
             : options;

@@ -90,6 +90,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         SampleNode NodeOf(int i)
         {
             string[] more = [$"--Sample:Beacon={sink.Path}", .. options.HasFeed ? FeedWitness.Settings : [], .. options.Settings];
+            if (options.Scenario == Switchover.Name) more = [.. more, $"--Cluster:Store:Postgres={store.BehindOneName()}"];
             if (options.ExistingCluster is null) return NodeAt(i, folder, network[i], clocks, more);
             var seeds = string.Join(',', Enumerable.Range(0, options.Nodes).Select(seed => network[seed].Link));
             return NodeAt(i, folder, network[i], clocks, [$"--{StockServer.Downing}={options.ExistingCluster}", $"--Stock:Seeds={seeds}", .. more], isStock: true);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using ActorCluster.Demo;
 using ActorCluster.Demo.Nodes;
 using ActorCluster.MultiNode.Tests.Nodes;
@@ -16,6 +17,8 @@ internal sealed class PostgresHost : IAsyncDisposable
     private readonly string _folder;
     private readonly string _bin;
     private NodeProcess? _process;
+    private NodeProcess? _demoted;
+    private TcpRelay? _name;
     private int _generation = 1;
 
     private PostgresHost(string folder, SmallDisk disk) => (_folder, Disk, _bin) = (folder, disk, PostgresServer.FindPrograms());
@@ -31,11 +34,22 @@ internal sealed class PostgresHost : IAsyncDisposable
     public static string ConnectionString(string database = "postgres") =>
         $"Host={string.Join(',', NemesisNetwork.StoreAddresses)};Port={NemesisNetwork.StorePort};Username=chat;Database={database}";
 
+    /// <summary>Reaches the primary directly.</summary>
+    public string AdminConnectionString => $"{ConnectionString()};Host={AddressOf(_generation)};Search Path={Schema};Timeout=5;Command Timeout=120";
+
+    /// <summary>With one host, which leads to the primary like the writer endpoint of a managed service.</summary>
+    public string BehindOneName()
+    {
+        _name ??= new TcpRelay(IPAddress.Parse(NemesisNetwork.OwnAddress), Primary);
+        return $"{ConnectionString()};Host={NemesisNetwork.OwnAddress};Port={_name.Port}";
+    }
+
     public static async Task<PostgresHost> StartNewAsync(string run)
     {
         var folder = Directory.CreateDirectory(Path.Combine(run, "postgres")).FullName;
         var host = new PostgresHost(folder, await SmallDisk.MountAsync(folder, megabytes: 1_024));
-        await Shell.RunAsync($"chmod a+x {run}; chown postgres {folder}; cd {folder}; {string.Join(' ', host.Command("initdb"))} -D {host.Data} -U chat --auth=trust -E UTF8 --locale=C --no-sync >/dev/null");
+        await Shell.RunAsync($"chmod a+x {run}; chown postgres {folder}; cd {folder}; {string.Join(' ', host.Command("initdb"))} " +
+            $"-D {host.Data} -U chat --auth=trust -E UTF8 --locale=C --no-sync {PostgresServer.LinguisticCollation} >/dev/null");
         await File.AppendAllTextAsync(Path.Combine(host.Data, "pg_hba.conf"), "host all all 10.77.0.0/24 trust\nhost replication all 10.77.0.0/24 trust\n");
         await host.StartAsync();
         return host;
@@ -91,6 +105,38 @@ internal sealed class PostgresHost : IAsyncDisposable
             await RunAsync("pg_ctl", $"promote -w -D {next}");
             Directory.Delete(former, recursive: true);
         };
+    }
+
+    /// <summary>Promotes a standby and restarts the primary as its standby. The one name leads to that demoted server for a while longer.</summary>
+    /// <returns>What removes the demoted server.</returns>
+    public async Task<Func<Task>> SwitchOverAsync(TimeSpan nameLags)
+    {
+        var (former, next) = (Data, DataOf(_generation + 1));
+        await RunAsync("pg_basebackup", $"{Login} -R -X stream -c fast --no-sync -D {next}");
+        var standby = Run(_generation + 1);
+        await StreamingAsync();
+        await StopAsync(immediate: false); // It sends the standby all that it has.
+        await _process!.DisposeAsync();
+        _process = standby;
+        _generation++;
+        await RunAsync("pg_ctl", $"promote -w -D {next}");
+
+        await File.WriteAllTextAsync(Path.Combine(former, "standby.signal"), "");
+        await File.AppendAllTextAsync(
+            Path.Combine(former, "postgresql.auto.conf"), $"primary_conninfo = 'host={Primary.Address} port={Primary.Port} user=chat'\n");
+        _demoted = Run(_generation - 1);
+        await StreamingAsync();
+        await Task.Delay(nameLags);
+        _name!.Target = Primary;
+        return async () =>
+        {
+            await StopDemotedAsync();
+            Directory.Delete(former, recursive: true);
+        };
+
+        Task StreamingAsync() => Await.UntilAsync(
+            "a standby that follows", Limit, async () => await AskAsync("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'") is 1L,
+            () => Task.FromResult("none; see the logs of PostgreSQL"));
     }
 
     /// <summary>Dumps the database into a second one on the same server. Returns what drops that.</summary>
@@ -149,23 +195,34 @@ internal sealed class PostgresHost : IAsyncDisposable
         return () => admin.DisposeAsync().AsTask(); // The end of the session is the end of its transaction.
     }
 
+    /// <summary>Runs a statement as the administrator, and returns its first value.</summary>
+    public async Task<object?> AskAsync(string sql)
+    {
+        await using var admin = await OpenAsync();
+        await using var command = new NpgsqlCommand(sql, admin);
+        return await command.ExecuteScalarAsync();
+    }
+
     /// <summary>A connection of the administrator, past all faults of the nodes.</summary>
     public async Task<NpgsqlConnection> OpenAsync()
     {
-        var connection = new NpgsqlConnection(
-            $"{ConnectionString()};Host={AddressOf(_generation)};Search Path={Schema};Pooling=false;Timeout=5;Command Timeout=120");
+        var connection = new NpgsqlConnection($"{AdminConnectionString};Pooling=false");
         await connection.OpenAsync();
         return connection;
     }
 
     public async ValueTask DisposeAsync()
     {
+        _name?.Dispose();
+        await StopDemotedAsync();
         if (_process is { HasExited: false }) await StopAsync(immediate: true);
         if (_process is { } process) await process.DisposeAsync();
         await Disk.DisposeAsync();
     }
 
     private string Data => DataOf(_generation);
+
+    private IPEndPoint Primary => new(IPAddress.Parse(AddressOf(_generation)), NemesisNetwork.StorePort);
 
     private string Login => $"-h {AddressOf(_generation)} -p {NemesisNetwork.StorePort} -U chat";
 
@@ -186,11 +243,13 @@ internal sealed class PostgresHost : IAsyncDisposable
 
     private Task<string> RunAsync(string program, string arguments) => Shell.RunAsync($"cd {_folder}; {string.Join(' ', Command(program))} {arguments}");
 
-    private async Task<object?> AskAsync(string sql)
+    private async Task StopDemotedAsync()
     {
-        await using var admin = await OpenAsync();
-        await using var command = new NpgsqlCommand(sql, admin);
-        return await command.ExecuteScalarAsync();
+        if (_demoted is not { } demoted) return;
+        _demoted = null;
+        demoted.Signal(SigQuit);
+        await demoted.WaitAsync(Limit);
+        await demoted.DisposeAsync();
     }
 
     // The server refuses to run as root, which this process is.

@@ -26,6 +26,7 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
         ["stranded"] = (s, node) => s.DuringAsync("strand", node),
         ["all-killed"] = (s, _) => s.AllKilledAsync(),
         ["store-away"] = (s, _) => s.StoreAwayAsync(),
+        [Switchover.Name] = (s, _) => s.SwitchoverAsync(),
         ["rolling"] = (s, _) => s.RollingAsync(),
     };
 
@@ -135,6 +136,8 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
 
         async Task<string> StandingAsync() => $"{await LivesAsync()} {string.Join(' ', await RoomShardsAsync())}";
     }
+
+    private Task<TimeSpan> SwitchoverAsync() => new Switchover(arena.Store, Limit).RunAsync(ServedAsync);
 
     private async Task<TimeSpan> RollingAsync()
     {
