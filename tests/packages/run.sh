@@ -161,7 +161,7 @@ signalr() {
   local port=$((20000 + RANDOM % 10000))
   local one=http://localhost:$port two=http://localhost:$((port + 1)) seed=$((port + 2))
   cp -r "$root/examples/signalr" "$work/online" && build "$work/online" || return
-  [ "$(grep -o 'dependency id="[^"]*"' "$work"/cache/actorcluster.signalr/*/*.nuspec | cut -d'"' -f2 | xargs)" = "Akka.Cluster Akka.Hosting" ] || return
+  [ "$(grep -o 'dependency id="[^"]*"' "$work"/cache/actorcluster.signalr/*/*.nuspec | cut -d'"' -f2 | sort -u | xargs)" = "Akka.Cluster Akka.Hosting" ] || return
   (cd "$work/online" && exec dotnet bin/Release/net10.0/Online.dll --urls "$one" --Seed $seed) >"$work/online/log1" 2>&1 &
   server=$!
   answers 'Who is online' "$one" || return

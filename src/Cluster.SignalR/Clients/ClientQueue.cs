@@ -144,7 +144,7 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             {
                 _isWriting = false;
                 _isLagging = false;
-                if (_queue.Capacity > KeptEntries) _queue.TrimExcess();
+                if (_queue.EnsureCapacity(0) > KeptEntries) _queue.TrimExcess(); // .NET 8 has no Queue.Capacity.
                 return null;
             }
             var bytes = first.Bytes.Length;
