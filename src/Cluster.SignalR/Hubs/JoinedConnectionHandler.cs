@@ -8,7 +8,7 @@ namespace ActorCluster.SignalR;
 
 /// <summary>
 /// Holds a client's handshake back until this node has joined. SignalR answers the handshake before it asks the lifetime manager, so the
-/// client would believe that it is connected, and miss all that is sent until then.
+/// client would believe that it is connected, and miss all that is sent until then. A hub with another lifetime manager does not wait.
 /// </summary>
 internal sealed class JoinedConnectionHandler<THub>(
     Backplane backplane, HubLifetimeManager<THub> lifetimeManager, IHubProtocolResolver protocols, IOptions<HubOptions> allHubs,
@@ -16,8 +16,10 @@ internal sealed class JoinedConnectionHandler<THub>(
     : HubConnectionHandler<THub>(lifetimeManager, protocols, allHubs, thisHub, loggers, userIds, scopes)
     where THub : Hub
 {
+    private readonly bool _isLocal = lifetimeManager is not ClusterHubLifetimeManager<THub>;
+
     public override Task OnConnectedAsync(ConnectionContext connection) =>
-        backplane.Readiness.IsDecided ? base.OnConnectedAsync(connection) : ServeOnceJoinedAsync(connection);
+        _isLocal || backplane.Readiness.IsDecided ? base.OnConnectedAsync(connection) : ServeOnceJoinedAsync(connection);
 
     private async Task ServeOnceJoinedAsync(ConnectionContext connection)
     {

@@ -3,6 +3,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.DependencyInjection;
 using Akka.Hosting;
+using Microsoft.AspNetCore.Components.Server;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -14,7 +15,10 @@ namespace ActorCluster.SignalR;
 /// <summary>Scales SignalR out over an Akka.NET cluster. An application makes both calls.</summary>
 public static class ClusterBackplaneExtensions
 {
-    /// <summary>Lets all hubs reach the clients of other nodes, and adds <see cref="IHubDirectory{THub}"/>.</summary>
+    private const string BlazorHub = "Microsoft.AspNetCore.Components.Server.ComponentHub";
+
+    /// <summary>Lets the application's hubs reach the clients of other nodes, and adds <see cref="IHubDirectory{THub}"/>.</summary>
+    /// <remarks>Blazor's hub stays local, as with <see cref="AddLocalHub{THub}"/>: a circuit never leaves its node.</remarks>
     /// <param name="signalR">The result of <c>AddSignalR()</c>.</param>
     /// <param name="configure">Changes the limits.</param>
     public static ISignalRServerBuilder AddClusterBackplane(this ISignalRServerBuilder signalR, Action<ClusterBackplaneOptions>? configure = null)
@@ -30,6 +34,20 @@ public static class ClusterBackplaneExtensions
         services.AddSingleton(typeof(HubConnectionHandler<>), typeof(JoinedConnectionHandler<>));
         services.TryAddSingleton(typeof(IHubDirectory<>), typeof(HubDirectory<>));
         services.AddHostedService<StartCheck>();
+        if (typeof(CircuitOptions).Assembly.GetType(BlazorHub) is { } blazor) KeepLocal(services, blazor);
+        return signalR;
+    }
+
+    /// <summary>
+    /// Leaves a hub out of the backplane. It serves clients whether or not the node has joined, its messages reach only this node's
+    /// clients, and <see cref="IHubDirectory{THub}"/> does not list them.
+    /// </summary>
+    /// <param name="signalR">The result of <c>AddSignalR()</c>, before or after <see cref="AddClusterBackplane"/>.</param>
+    public static ISignalRServerBuilder AddLocalHub<THub>(this ISignalRServerBuilder signalR)
+        where THub : Hub
+    {
+        ArgumentNullException.ThrowIfNull(signalR);
+        KeepLocal(signalR.Services, typeof(THub));
         return signalR;
     }
 
@@ -41,6 +59,10 @@ public static class ClusterBackplaneExtensions
         return akka.AddHocon(FrameSerializer.Hocon, HoconAddMode.Append)
             .WithActors((system, _, resolver) => Start((ExtendedActorSystem)system, resolver));
     }
+
+    /// <summary>The container prefers a closed generic service to the open one, in whichever order they were added.</summary>
+    private static void KeepLocal(IServiceCollection services, Type hub) =>
+        services.TryAddSingleton(typeof(HubLifetimeManager<>).MakeGenericType(hub), typeof(DefaultHubLifetimeManager<>).MakeGenericType(hub));
 
     private static void Start(ExtendedActorSystem system, IDependencyResolver resolver)
     {
