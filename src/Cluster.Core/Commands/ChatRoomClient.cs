@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json;
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
@@ -10,11 +12,12 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
 {
     private readonly RoomCalls _reads = new(host);
 
-    public TrustedCalls Calls { get; } = new(host, filters);
+    private TrustedCalls Calls { get; } = new(host, filters);
 
-    public FileCalls Files => new(files ?? throw new NotSupportedException("This node keeps no files."));
+    private FileCalls Files => new(files ?? throw new NotSupportedException("This node keeps no files."));
 
-    public Task<RoomReply> CreateAsync(string room, string user, string title = "", string topic = "", CancellationToken cancel = default) =>
+    public Task<RoomReply> CreateAsync(
+        string room, string user, string title = "", string topic = "", CancellationToken cancel = default) =>
         CommandAsync(room, new CreateCommand(ChatNames.User(user)) { Title = title, Topic = topic }, cancel);
 
     public Task<RoomReply> JoinAsync(string room, string user, CancellationToken cancel = default) =>
@@ -41,7 +44,8 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     public Task<RoomReply> DeleteAsync(string room, string user, long seq, CancellationToken cancel = default) =>
         CommandAsync(room, new DeleteCommand(ChatNames.User(user), seq), cancel);
 
-    public Task<RoomReply> ReactAsync(string room, string user, long seq, string emoji, bool isOff = false, CancellationToken cancel = default) =>
+    public Task<RoomReply> ReactAsync(
+        string room, string user, long seq, string emoji, bool isOff = false, CancellationToken cancel = default) =>
         CommandAsync(room, new ReactCommand(ChatNames.User(user), seq, emoji, isOff), cancel);
 
     public async Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default)
@@ -50,14 +54,16 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         return [.. rooms.Rooms.Where(own => RoomKey.KindOf(own.Room) != RoomKind.Conference)];
     }
 
-    public async Task<IReadOnlyList<FoundMessage>> SearchAsync(string user, string text, int limit = 20, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<FoundMessage>> SearchAsync(
+        string user, string text, int limit = 20, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(text);
         var page = await Calls.SendAsync(ChatNames.User(user), new SearchRequest(null, new MessageQuery(text), limit), cancel).ConfigureAwait(false);
         return [.. page.Found.Select(found => new FoundMessage(found.Room, RoomEntry.From(found.Item)))];
     }
 
-    public async Task<IReadOnlyList<string>> MembersAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<string>> MembersAsync(
+        string room, string behind = "", int limit = 100, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(behind);
         var members = await Calls.SendAsync("", new MembersRequest(Calls.KeyOf(room), behind, limit), cancel).ConfigureAwait(false);
@@ -67,7 +73,8 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     public async Task ReadUpToAsync(string room, string user, long seq, CancellationToken cancel = default) =>
         await Calls.SendAsync(ChatNames.User(user), new ReadUpToRequest(Calls.KeyOf(room), seq), cancel).ConfigureAwait(false);
 
-    public async Task<IReadOnlyList<RoomEntry>> HistoryAsync(string room, long after = 0, int limit = 100, CancellationToken cancel = default) =>
+    public async Task<IReadOnlyList<RoomEntry>> HistoryAsync(
+        string room, long after = 0, int limit = 100, CancellationToken cancel = default) =>
         [.. (await _reads.ReadAsync(Calls.KeyOf(room), after, limit, cancel).ConfigureAwait(false)).Select(RoomEntry.From)];
 
     public IAsyncEnumerable<RoomEntry> ListenAsync(string room, long? after = null, CancellationToken cancel = default)
@@ -79,6 +86,110 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
 
     public async Task<bool> IsMemberAsync(string room, string user, CancellationToken cancel = default) =>
         (await _reads.StandingAsync(Calls.KeyOf(room), ChatNames.User(user), withState: false, cancel).ConfigureAwait(false)).JoinedSeq > 0;
+
+    public Task<RoomReply> PinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
+        CommandAsync(room, new PinCommand(ChatNames.User(user), seq), cancel);
+
+    public Task<RoomReply> UnpinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
+        CommandAsync(room, new PinCommand(ChatNames.User(user), seq, IsOff: true), cancel);
+
+    public async Task<IReadOnlyList<RoomEntry>> PinnedMessagesAsync(string room, CancellationToken cancel = default)
+    {
+        var page = await Calls.SendAsync("", new PinnedMessagesRequest(Calls.KeyOf(room)), cancel).ConfigureAwait(false);
+        return [.. page.Found.Select(found => RoomEntry.From(found.Item))];
+    }
+
+    public Task<RoomReply> SendAsync(
+        string room, string user, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
+        Calls.CommandAsync(Calls.KeyOf(room), message.ToCommand(ChatNames.User(user)), once, cancel);
+
+    public Task<RoomReply> PostSystemMessageAsync(
+        string room, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
+        message.Files.Count > 0
+            ? throw new ArgumentException("A system message has no files.", nameof(message))
+            : Calls.CommandAsync(Calls.KeyOf(room), message.ToCommand(""), once, cancel);
+
+    public Task<RoomReply> EditWithDataAsync(
+        string room, string user, long seq, string text, JsonElement data, CancellationToken cancel = default) =>
+        CommandAsync(room, new EditCommand(ChatNames.User(user), seq, text) { Data = CustomData.TextOf(data) }, cancel);
+
+    public Task<RoomReply> SetDataAsync(
+        string room, string user, string type, JsonElement? data, bool isAdmin = false, CancellationToken cancel = default) =>
+        CommandAsync(room, new SetDataCommand(ChatNames.User(user), type, CustomData.TextOf(data)) { IsAdmin = isAdmin }, cancel);
+
+    public Task<RoomInfo?> InfoAsync(string room, CancellationToken cancel = default) =>
+        Calls.SendAsync("", new RoomInfoRequest(Calls.KeyOf(room)), cancel);
+
+    public Task<IReadOnlyList<RoomInfo>> ListAsync(string after = "", int limit = 100, CancellationToken cancel = default) =>
+        Calls.SendAsync("", new AllRoomsRequest(after, limit), cancel);
+
+    public async Task<IReadOnlyList<RoomEntry>> HistoryBeforeAsync(
+        string room, long before = long.MaxValue, int limit = 100, CancellationToken cancel = default)
+    {
+        var page = await Calls.SendAsync("", new HistoryRequest(Calls.KeyOf(room), before, IsBackwards: true, limit), cancel).ConfigureAwait(false);
+        return [.. page.Items.Select(RoomEntry.From)];
+    }
+
+    public async Task<IReadOnlyList<RoomEntry>> SearchRoomAsync(
+        string room, string text, long before = 0, int limit = 20, CancellationToken cancel = default)
+    {
+        var found = new List<RoomEntry>();
+        do
+        {
+            var request = new SearchRequest(Calls.KeyOf(room), new MessageQuery(text), limit - found.Count, before);
+            var page = await Calls.SendAsync("", request, cancel).ConfigureAwait(false);
+            found.AddRange(page.Found.Select(message => RoomEntry.From(message.Item)));
+            before = page.Before;
+        }
+        while (before > 0 && found.Count < limit);
+        return found;
+    }
+
+    public async Task<IReadOnlyList<MemberRole>> RolesAsync(
+        string room, string behind = "", int limit = 100, CancellationToken cancel = default)
+    {
+        var members = await Calls.SendAsync("", new MembersRequest(Calls.KeyOf(room), behind, limit), cancel).ConfigureAwait(false);
+        return [.. members.Select(member => new MemberRole(member.User, member.Role))];
+    }
+
+    public Task TypingAsync(string room, string user, CancellationToken cancel = default) =>
+        Calls.SendAsync(ChatNames.User(user), new TypingRequest(Calls.KeyOf(room)), cancel);
+
+    public async Task<MessageFile> UploadAsync(
+        string room, string user, string name, ReadOnlyMemory<byte> content, CancellationToken cancel = default)
+    {
+        name = await Calls.SendAsync(ChatNames.User(user), new UploadRequest(Calls.KeyOf(room), name, content.Length), cancel).ConfigureAwait(false);
+        var stored = Files.UploadAsync(Calls.KeyOf(room), user, name, content, cancel);
+        return await RoomCalls.Told(stored, isQuestion: true, cancel).ConfigureAwait(false);
+    }
+
+    public Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default) =>
+        RoomCalls.Told(Files.DownloadAsync(Calls.KeyOf(room), fileId, cancel), isQuestion: true, cancel);
+
+    public async Task<SearchResult> FindMessagesAsync(string user, SearchQuery query, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(query);
+        var request = new SearchRequest(query.Room is null ? null : Calls.KeyOf(query.Room), query.ToQuery(), query.Limit, query.Before);
+        var page = await Calls.ReadAsUserAsync(ChatNames.User(user), request, cancel).ConfigureAwait(false) ?? new MessagePage([]);
+        return new SearchResult([.. page.Found.Select(hit => new FoundMessage(hit.Room, RoomEntry.From(hit.Item)))], page.Before, page.IsPartial);
+    }
+
+    public Task<DirectoryPage> DirectoryAsync(
+        string text = "", string after = "", int limit = 50, CancellationToken cancel = default) =>
+        Calls.SendAsync("", new DirectoryRequest(text, after, limit), cancel);
+
+    public async Task<IReadOnlyList<string>> InvitedAsync(
+        string room, string behind = "", int limit = 100, CancellationToken cancel = default)
+    {
+        var invited = await Calls.SendAsync("", new MembersRequest(Calls.KeyOf(room), behind, limit) { Invited = true }, cancel).ConfigureAwait(false);
+        return [.. invited.Select(member => member.User)];
+    }
+
+    public Task<RoomReply> BlockAsync(string user, string other, bool isOff = false, CancellationToken cancel = default) =>
+        Calls.CommandAsync(RoomName.Direct(user, other), new BlockCommand(ChatNames.User(user), isOff), once: null, cancel);
+
+    public Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default) =>
+        Calls.SendAsync(ChatNames.User(user), new BlockedUsersRequest(), cancel);
 
     public void Dispose() => _reads.Dispose();
 

@@ -1,8 +1,5 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
-using ActorCluster.Chat;
-using ActorCluster.Commands;
-using ActorCluster.Rooms;
-using ActorCluster.Search;
 
 namespace ActorCluster.ChatRooms;
 
@@ -11,7 +8,7 @@ namespace ActorCluster.ChatRooms;
 /// Room and user names have 1 to 64 characters and no control characters; <see cref="RoomName"/> builds the names of rooms that
 /// are not public. Each call ends with a reply, whose effect is on stable storage, or with a <see cref="ChatRoomException"/> that
 /// says whether the command may have taken effect. Cancelling stops only the wait. The application acts on behalf of its users: a
-/// user's role in the room decides what they may do.
+/// user's role in the room decides what they may do. To decorate this service, derive from <see cref="DelegatingChatRooms"/>.
 /// </remarks>
 public interface IChatRooms
 {
@@ -136,20 +133,17 @@ public interface IChatRooms
     /// <exception cref="ChatRoomException">There was no answer, or a member of the cluster runs a release without pins.</exception>
     /// <exception cref="ArgumentException">A name is invalid.</exception>
     Task<RoomReply> PinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        Calls.CommandAsync(Calls.KeyOf(room), new PinCommand(ChatNames.User(user), seq), once: null, cancel);
+        throw Unsupported();
 
     /// <summary>Unpins a message.</summary>
     /// <inheritdoc cref="PinMessageAsync" path="/*[not(self::summary)]" />
     Task<RoomReply> UnpinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        Calls.CommandAsync(Calls.KeyOf(room), new PinCommand(ChatNames.User(user), seq, IsOff: true), once: null, cancel);
+        throw Unsupported();
 
     /// <summary>The pinned messages of a room as they read now, the newest message first.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    async Task<IReadOnlyList<RoomEntry>> PinnedMessagesAsync(string room, CancellationToken cancel = default)
-    {
-        var page = await Calls.SendAsync("", new PinnedMessagesRequest(Calls.KeyOf(room)), cancel).ConfigureAwait(false);
-        return [.. page.Found.Select(found => RoomEntry.From(found.Item))];
-    }
+    Task<IReadOnlyList<RoomEntry>> PinnedMessagesAsync(string room, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>Sends a message that may be a reply, and may have files, a type and data.</summary>
     /// <param name="room">The room.</param>
@@ -161,21 +155,19 @@ public interface IChatRooms
     /// <exception cref="ChatRoomException">There was no answer, or a member of the cluster runs a release without data.</exception>
     /// <exception cref="ArgumentException">A name is invalid, or the data is too large or nested too deeply.</exception>
     Task<RoomReply> SendAsync(string room, string user, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
-        Calls.CommandAsync(Calls.KeyOf(room), message.ToCommand(ChatNames.User(user)), once, cancel);
+        throw Unsupported();
 
     /// <summary>Posts a message of the server. It has no user and no files, and no client can send one.</summary>
     /// <returns>The message's sequence number; rejected if the room does not exist or is closed.</returns>
     /// <inheritdoc cref="SendAsync" path="/exception" />
     Task<RoomReply> PostSystemMessageAsync(string room, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
-        message.Files.Count > 0
-            ? throw new ArgumentException("A system message has no files.", nameof(message))
-            : Calls.CommandAsync(Calls.KeyOf(room), message.ToCommand(""), once, cancel);
+        throw Unsupported();
 
     /// <summary>Replaces the text and the data of one of the user's messages. Its type stays.</summary>
     /// <inheritdoc cref="EditAsync" path="/returns" />
     /// <inheritdoc cref="SendAsync" path="/exception" />
     Task<RoomReply> EditWithDataAsync(string room, string user, long seq, string text, JsonElement data, CancellationToken cancel = default) =>
-        Calls.CommandAsync(Calls.KeyOf(room), new EditCommand(ChatNames.User(user), seq, text) { Data = CustomData.TextOf(data) }, once: null, cancel);
+        throw Unsupported();
 
     /// <summary>Replaces the room's type and data.</summary>
     /// <param name="room">The room.</param>
@@ -187,12 +179,11 @@ public interface IChatRooms
     /// <returns>The sequence number of the change; rejected if the user is not allowed to make it.</returns>
     /// <inheritdoc cref="SendAsync" path="/exception" />
     Task<RoomReply> SetDataAsync(string room, string user, string type, JsonElement? data, bool isAdmin = false, CancellationToken cancel = default) =>
-        Calls.CommandAsync(
-            Calls.KeyOf(room), new SetDataCommand(ChatNames.User(user), type, CustomData.TextOf(data)) { IsAdmin = isAdmin }, once: null, cancel);
+        throw Unsupported();
 
     /// <summary>Returns a room's title, topic, type and data; null if the room does not exist.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<RoomInfo?> InfoAsync(string room, CancellationToken cancel = default) => Calls.SendAsync("", new RoomInfoRequest(Calls.KeyOf(room)), cancel);
+    Task<RoomInfo?> InfoAsync(string room, CancellationToken cancel = default) => throw Unsupported();
 
     /// <summary>Lists all public rooms, private rooms and direct conversations, in the database's sort order.</summary>
     /// <param name="after">The last room of the previous page; empty to start at the beginning.</param>
@@ -200,7 +191,7 @@ public interface IChatRooms
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<IReadOnlyList<RoomInfo>> ListAsync(string after = "", int limit = 100, CancellationToken cancel = default) =>
-        Calls.SendAsync("", new AllRoomsRequest(after, limit), cancel);
+        throw Unsupported();
 
     /// <summary>Returns a room's newest events before a sequence number, the oldest first.</summary>
     /// <param name="room">The room. A room that does not exist has no history.</param>
@@ -208,11 +199,8 @@ public interface IChatRooms
     /// <param name="limit">1 to 1,000.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    async Task<IReadOnlyList<RoomEntry>> HistoryBeforeAsync(string room, long before = long.MaxValue, int limit = 100, CancellationToken cancel = default)
-    {
-        var page = await Calls.SendAsync("", new HistoryRequest(Calls.KeyOf(room), before, IsBackwards: true, limit), cancel).ConfigureAwait(false);
-        return [.. page.Items.Select(RoomEntry.From)];
-    }
+    Task<IReadOnlyList<RoomEntry>> HistoryBeforeAsync(string room, long before = long.MaxValue, int limit = 100, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>Searches one room for a <see cref="SearchQuery.Text">text</see>, and returns the newest messages first.</summary>
     /// <param name="room">The room. The search ends when it has enough messages or reaches the beginning of the history.</param>
@@ -221,55 +209,32 @@ public interface IChatRooms
     /// <param name="limit">1 to 100.</param>
     /// <param name="cancel">Stops the search.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    async Task<IReadOnlyList<RoomEntry>> SearchRoomAsync(string room, string text, long before = 0, int limit = 20, CancellationToken cancel = default)
-    {
-        var found = new List<RoomEntry>();
-        do
-        {
-            var page = await Calls.SendAsync("", new SearchRequest(Calls.KeyOf(room), new MessageQuery(text), limit - found.Count, before), cancel).ConfigureAwait(false);
-            found.AddRange(page.Found.Select(message => RoomEntry.From(message.Item)));
-            before = page.Before;
-        }
-        while (before > 0 && found.Count < limit);
-        return found;
-    }
+    Task<IReadOnlyList<RoomEntry>> SearchRoomAsync(string room, string text, long before = 0, int limit = 20, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>Returns a room's members with their roles, in the database's sort order.</summary>
     /// <inheritdoc cref="MembersAsync" path="/*[not(self::summary)]" />
-    async Task<IReadOnlyList<MemberRole>> RolesAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default)
-    {
-        var members = await Calls.SendAsync("", new MembersRequest(Calls.KeyOf(room), behind, limit), cancel).ConfigureAwait(false);
-        return [.. members.Select(member => new MemberRole(member.User, member.Role))];
-    }
+    Task<IReadOnlyList<MemberRole>> RolesAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>Shows the room's clients that a member is typing. It may get lost; repeat it every 5 seconds.</summary>
     /// <exception cref="ArgumentException">A name is invalid.</exception>
-    Task TypingAsync(string room, string user, CancellationToken cancel = default) =>
-        Calls.SendAsync(ChatNames.User(user), new TypingRequest(Calls.KeyOf(room)), cancel);
+    Task TypingAsync(string room, string user, CancellationToken cancel = default) => throw Unsupported();
 
     /// <summary>Stores a file of up to 25 MB. Within a day the user may attach it to one message, by <see cref="ChatMessage.Files"/>.</summary>
     /// <exception cref="ChatRoomException">There was no answer, the user is not a member, or the room is closed.</exception>
     /// <exception cref="ArgumentException">A name is invalid, or the file is empty or too large.</exception>
-    async Task<MessageFile> UploadAsync(string room, string user, string name, ReadOnlyMemory<byte> content, CancellationToken cancel = default)
-    {
-        name = await Calls.SendAsync(ChatNames.User(user), new UploadRequest(Calls.KeyOf(room), name, content.Length), cancel).ConfigureAwait(false);
-        return await RoomCalls.Told(Client.Files.UploadAsync(Calls.KeyOf(room), user, name, content, cancel), isQuestion: true, cancel).ConfigureAwait(false);
-    }
+    Task<MessageFile> UploadAsync(string room, string user, string name, ReadOnlyMemory<byte> content, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>Returns the content of a file; null if no message of the room has a file with that id.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default) =>
-        RoomCalls.Told(Client.Files.DownloadAsync(Calls.KeyOf(room), fileId, cancel), isQuestion: true, cancel);
+    Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default) => throw Unsupported();
 
     /// <summary>Searches what a user may read, with filters and pages. A room of which the user is no member has no results.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    async Task<SearchResult> FindMessagesAsync(string user, SearchQuery query, CancellationToken cancel = default)
-    {
-        ArgumentNullException.ThrowIfNull(query);
-        var request = new SearchRequest(query.Room is null ? null : Calls.KeyOf(query.Room), query.ToQuery(), query.Limit, query.Before);
-        var page = await Calls.ReadAsUserAsync(ChatNames.User(user), request, cancel).ConfigureAwait(false) ?? new MessagePage([]);
-        return new SearchResult([.. page.Found.Select(hit => new FoundMessage(hit.Room, RoomEntry.From(hit.Item)))], page.Before, page.IsPartial);
-    }
+    Task<SearchResult> FindMessagesAsync(string user, SearchQuery query, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>Lists the public rooms that have members.</summary>
     /// <param name="text">Looked for in name, title and topic, as <see cref="SearchQuery.Text"/> is; empty for all.</param>
@@ -278,29 +243,24 @@ public interface IChatRooms
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<DirectoryPage> DirectoryAsync(string text = "", string after = "", int limit = 50, CancellationToken cancel = default) =>
-        Calls.SendAsync("", new DirectoryRequest(text, after, limit), cancel);
+        throw Unsupported();
 
     /// <summary>Returns the users who are invited to a room, in the database's sort order.</summary>
     /// <inheritdoc cref="MembersAsync" path="/*[not(self::summary)]" />
-    async Task<IReadOnlyList<string>> InvitedAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default)
-    {
-        var invited = await Calls.SendAsync("", new MembersRequest(Calls.KeyOf(room), behind, limit) { Invited = true }, cancel).ConfigureAwait(false);
-        return [.. invited.Select(member => member.User)];
-    }
+    Task<IReadOnlyList<string>> InvitedAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>Keeps another user from writing to this one directly, and their clients from inviting this one; or ends that.</summary>
     /// <returns>The sequence number of the change in their conversation, or 0 if nothing changed.</returns>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<RoomReply> BlockAsync(string user, string other, bool isOff = false, CancellationToken cancel = default) =>
-        Calls.CommandAsync(RoomName.Direct(user, other), new BlockCommand(ChatNames.User(user), isOff), once: null, cancel);
+        throw Unsupported();
 
     /// <summary>Returns up to 1,000 users whom a user has blocked.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default) =>
-        Calls.SendAsync(ChatNames.User(user), new BlockedUsersRequest(), cancel);
+    Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default) => throw Unsupported();
 
-    /// <summary>Members that are added after a release need a default body, so that applications' own implementations still compile.</summary>
-    private ChatRoomClient Client => this as ChatRoomClient ?? throw new NotSupportedException($"{GetType().Name} does not implement this member.");
-
-    private TrustedCalls Calls => Client.Calls;
+    /// <summary>The default body of members that were added after 0.2.0, so that earlier implementations still compile and load.</summary>
+    private NotSupportedException Unsupported([CallerMemberName] string member = "") => new(
+        $"{GetType().Name} does not implement {nameof(IChatRooms)}.{member}. Implement it, or derive a decorator from DelegatingChatRooms.");
 }
