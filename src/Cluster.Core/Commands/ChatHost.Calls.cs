@@ -3,6 +3,7 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
+using ActorCluster.Storage;
 
 namespace ActorCluster.Commands;
 
@@ -145,12 +146,18 @@ internal sealed partial class ChatHost
 
     private void GiveUp(PendingCall call)
     {
+        Count(call, reply: null);
+        var givenUp = $"Given up after {_settings.AskTimeout.TotalSeconds:0.###} s";
+        if (_node.NotStarted is { } advice)
+        {
+            call.Fail(HostFailure.NotStarted, $"{advice} {givenUp}; the call had no effect.");
+            return;
+        }
         var (kind, why) = call.Trouble is { } trouble ? (trouble.Kind, trouble.Text)
             : _life is null ? (HostFailure.Unavailable, "This node is no member yet.")
             : WithoutHosts((call.Message as IRoomMessage)?.Room) is { } nobody ? (HostFailure.Unavailable, nobody)
             : _node.State == HostState.StoreAway ? (HostFailure.StoreUnavailable, "The database is unavailable.")
             : (HostFailure.Timeout, $"{call.Target} did not answer.");
-        Count(call, reply: null);
-        call.Fail(kind, $"{why} Given up after {_settings.AskTimeout.TotalSeconds:0.###} s; the call may have taken effect.");
+        call.Fail(kind, $"{why} {givenUp}; the call may have taken effect.{StoreErrors.AdviceOn($"{why} {_node.StoreFault}")}");
     }
 }

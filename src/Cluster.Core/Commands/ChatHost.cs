@@ -225,7 +225,7 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
         }
     }
 
-    private static async Task<IReadOnlyList<T>?> ReadAsync<T>(Func<Task<List<T>>> read)
+    private async Task<IReadOnlyList<T>?> ReadAsync<T>(Func<Task<List<T>>> read)
     {
         try
         {
@@ -233,6 +233,7 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
         }
         catch (Exception e) when (IsOfTheStore(e))
         {
+            if (_node.NotStarted is { } advice) throw new HostException(HostFailure.NotStarted, advice);
             ThrowIfPermanent(e);
             return null;
         }

@@ -48,7 +48,7 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
     {
         if (node.Life?.StoreFault is { } fault) throw new JobException($"The database is unavailable: {fault}", false);
         try { return await intake.WaitAsync(askTimeout, cancel).ConfigureAwait(false); }
-        catch (TimeoutException) { throw new JobException("This node is no member yet.", false); }
+        catch (TimeoutException) { throw new JobException(node.NotStarted ?? "This node is no member yet.", false); }
     }
 
     private async Task<T> CallAsync<T>(bool writes, Func<JobTable, Task<T>> call, CancellationToken cancel)

@@ -33,6 +33,9 @@ internal enum HostFailure
 
     /// <summary>Another command had the same id; not done.</summary>
     IdUsed,
+
+    /// <summary>The host has not started the node; not done. Only the application's own code can call that early.</summary>
+    NotStarted,
 }
 
 /// <summary>There was no answer.</summary>
@@ -74,5 +77,6 @@ internal sealed class HostException(HostFailure kind, string message) : Exceptio
 
     /// <summary>The same command may be sent again.</summary>
     public bool IsRetryable =>
-        Kind is HostFailure.Busy or HostFailure.Unavailable or HostFailure.StoreUnavailable or HostFailure.Timeout or HostFailure.OutOfOrder;
+        Kind is HostFailure.Busy or HostFailure.Unavailable or HostFailure.StoreUnavailable or HostFailure.Timeout or HostFailure.OutOfOrder
+            or HostFailure.NotStarted;
 }

@@ -53,7 +53,7 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
     /// <summary>A failure as the public API reports it.</summary>
     internal static ChatRoomException ForPrograms(HostException failure, bool isQuestion)
     {
-        var isUndone = isQuestion || failure.Kind is HostFailure.Busy or HostFailure.OutOfOrder or HostFailure.NotHosted;
+        var isUndone = isQuestion || failure.Kind is HostFailure.Busy or HostFailure.OutOfOrder or HostFailure.NotHosted or HostFailure.NotStarted;
         return new ChatRoomException(failure.Message, !isUndone, failure.IsRetryable, failure);
     }
 

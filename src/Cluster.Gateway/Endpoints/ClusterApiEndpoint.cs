@@ -32,6 +32,12 @@ public static class ClusterApiEndpoint
         return group;
     }
 
+    /// <summary>
+    /// Opens the API's description in OpenAPI 3.1, as JSON. Its paths are relative to the prefix. ASP.NET Core does not describe these
+    /// routes in the application's own document; a document transformer can add them from here.
+    /// </summary>
+    public static Stream OpenDescription() => typeof(ClusterApiEndpoint).Assembly.GetManifestResourceStream("openapi.json")!;
+
     internal static (string Method, string Pattern, Func<ApiCall, Task> Handle)[] Routes(ApiCommands commands) =>
     [
         ("GET", "/rooms", ApiQueries.OwnRoomsAsync),
@@ -77,7 +83,7 @@ public static class ClusterApiEndpoint
     private static async Task DescribeAsync(HttpContext context)
     {
         context.Response.ContentType = "application/json; charset=utf-8";
-        await using var document = typeof(ClusterApiEndpoint).Assembly.GetManifestResourceStream("openapi.json")!;
+        await using var document = OpenDescription();
         await document.CopyToAsync(context.Response.Body, context.RequestAborted).ConfigureAwait(false);
     }
 }

@@ -39,8 +39,10 @@ public static class ClusterDataProtection
         var box = new Lazy<SecretBox>(
             () => services.GetRequiredService<IGatewayNode>().Secrets is { IsEmpty: false } secrets
                 ? new SecretBox(string.Join(',', secrets), "actorcluster data protection v1")
-                : throw new IOException("The node has not read its database yet."),
+                : throw new IOException(Node().NotStarted ?? "The node has not read its database yet."),
             LazyThreadSafetyMode.PublicationOnly);
-        return new KeyRepository(() => services.GetRequiredService<NodeState>().Store, AdminFeature.KeyTable, box);
+        return new KeyRepository(() => Node().Store, AdminFeature.KeyTable, box) { NotStarted = () => Node().NotStarted };
+
+        NodeState Node() => services.GetRequiredService<NodeState>();
     }
 }

@@ -69,14 +69,15 @@ public static class ClusterEndpoints
     public static void MapClusterHealth(this IEndpointRouteBuilder endpoints)
     {
         var nodeOf = LaterOf<IGatewayNode>(endpoints);
-        endpoints.MapGet("/health/live", () => Results.Json(new HealthReport(200, "live"), StatusJson.Default.HealthReport));
-        endpoints.MapGet("/health/ready", () =>
+        var routes = endpoints.MapGroup("").ExcludeFromDescription();
+        routes.MapGet("/health/live", () => Results.Json(new HealthReport(200, "live"), StatusJson.Default.HealthReport));
+        routes.MapGet("/health/ready", () =>
         {
             var (isReady, reason) = nodeOf().Readiness;
             var status = isReady ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable;
             return Results.Json(new HealthReport(status, reason), StatusJson.Default.HealthReport, statusCode: status);
         });
-        endpoints.MapMethods("/CAMServer/healthcheck", [HttpMethods.Get, HttpMethods.Head], () =>
+        routes.MapMethods("/CAMServer/healthcheck", [HttpMethods.Get, HttpMethods.Head], () =>
             (nodeOf().Readiness is (false, var reason) ? reason : nodeOf().IsDraining ? "the node drains" : nodeOf().IsBackEnd ? "the node is a back end" : null) is { } why
                 ? Results.Json(new HealthReport(503, why), StatusJson.Default.HealthReport, statusCode: StatusCodes.Status503ServiceUnavailable)
                 : Results.Text("""{"status":200}""", "application/json")).WithOrder(1);
@@ -89,7 +90,7 @@ public static class ClusterEndpoints
     public static IEndpointConventionBuilder MapClusterStatus(this IEndpointRouteBuilder endpoints)
     {
         var nodeOf = LaterOf<IGatewayNode>(endpoints);
-        return endpoints.MapGet("/cluster/status", () => Results.Json(nodeOf().Status(), StatusJson.Default.ClusterStatus));
+        return endpoints.MapGet("/cluster/status", () => Results.Json(nodeOf().Status(), StatusJson.Default.ClusterStatus)).ExcludeFromDescription();
     }
 
     /// <summary>A service that is made when the first request needs it: routes are mapped before the node starts.</summary>

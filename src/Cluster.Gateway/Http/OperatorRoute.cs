@@ -25,7 +25,8 @@ internal static class OperatorRoute
     /// <param name="route">The route.</param>
     /// <param name="policy">Null: whoever is signed in, by the application's default policy.</param>
     public static TBuilder For<TBuilder>(TBuilder route, string? policy)
-        where TBuilder : IEndpointConventionBuilder => policy is null ? route.RequireAuthorization() : route.RequireAuthorization(policy);
+        where TBuilder : IEndpointConventionBuilder =>
+        (policy is null ? route.RequireAuthorization() : route.RequireAuthorization(policy)).ExcludeFromDescription();
 
     public static string UserOf(HttpContext context) => $"user {context.User.Identity?.Name ?? "without a name"}";
 

@@ -23,6 +23,9 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
 
     private StoreReader? _reader;
 
+    /// <inheritdoc cref="Membership.INodeView.NotStarted" />
+    public Func<string?> NotStarted { get; init; } = static () => null;
+
     public void UseIn(KeyManagementOptions keys)
     {
         keys.XmlRepository = this;
@@ -100,7 +103,7 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
 
     private static string LastNumberIn(string name) => $"SELECT coalesce(max(number), 0) FROM {name}";
 
-    private static async Task<T> GuardAsync<T>(Func<Task<T>> work)
+    private async Task<T> GuardAsync<T>(Func<Task<T>> work)
     {
         try
         {
@@ -108,7 +111,7 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
         }
         catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
         {
-            throw new IOException(cause.Message, cause);
+            throw new IOException(NotStarted() is { } advice ? $"The keys are in the cluster's database. {advice}" : cause.Message, cause);
         }
     }
 

@@ -17,7 +17,8 @@ internal sealed class ControllerClient(NodeState node, ControllerRegistry contro
     {
         if (controllers.Setups.FirstOrDefault(s => s.Plan.Name == name)?.Plan is not { } plan)
             throw new ArgumentException($"This node has no controller '{name}'; it has {(Status.Count == 0 ? "none" : string.Join(", ", Status.Select(s => s.Name)))}.", nameof(name));
-        if (controllers.Host is not { } host) return new SwitchResult(false, 0, $"{node.Name} is no member yet; ask again, or another node.");
+        if (controllers.Host is not { } host)
+            return new SwitchResult(false, 0, node.NotStarted ?? $"{node.Name} is no member yet; ask again, or another node.");
         var isWritten = false;
         for (var since = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(since) < host.SwitchWithin; await Task.Delay(LookEvery, cancel).ConfigureAwait(false))
         {

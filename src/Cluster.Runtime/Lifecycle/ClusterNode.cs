@@ -54,6 +54,7 @@ internal sealed class ClusterNode
         AkkaConfigurationBuilder akka, NodeState state, IConfigurationSection settings, Func<ControllerRegistry, MembershipFeature> membership)
     {
         var node = new ClusterNode(state, settings, membership);
+        node.Doubts.AddRange(state.Options.Store.Doubts());
         s_nodes.Add(akka, node);
         akka.Setups.OfType<StorePasswordSetup>().LastOrDefault()?.ApplyTo(state.Store);
         akka.AddSetup(new NodeSetup(state));

@@ -73,6 +73,7 @@ internal sealed class NodeStages
 
     /// <summary>Returns when the node is ready, or when its incarnation has ended and the host was told to stop.</summary>
     /// <remarks>A rejected start is logged and not thrown: Akka.Hosting would add its own words to the one line that says why.</remarks>
+    /// <exception cref="ClusterStartException">The start is rejected in a <see cref="TestHost"/>.</exception>
     public async Task StartAsync(ActorSystem system)
     {
         try
@@ -96,7 +97,9 @@ internal sealed class NodeStages
             _context!.Log.Failed(cause);
             EndWith(new NodeEnd(ExitCodes.Invariant, cause.Message, BeginsAnew: false));
         }
-        if (_node.End is not null) _host?.StopApplication();
+        if (_node.End is not { } end) return;
+        if (_node.OwnsCluster && TestHost.Runs(_context!.Services)) throw new ClusterStartException(end.ExitCode, end.Reason);
+        _host?.StopApplication();
     }
 
     /// <summary>Sends clients and controllers to other nodes. From then on this node takes none.</summary>

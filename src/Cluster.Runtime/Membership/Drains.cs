@@ -21,7 +21,8 @@ internal sealed class Drains(NodeState node, TimeProvider time) : IDrains
 
     public async Task<DrainAnswer> OrderAsync(string name, DateTimeOffset? emptyBy, CancellationToken cancel, bool heedsChecker = false)
     {
-        if (node.Life is not { Joined.IsCompleted: true, Ended.IsCompleted: false } own) return new DrainAnswer(false, $"{node.Name} is no member yet; ask another node.");
+        if (node.Life is not { Joined.IsCompleted: true, Ended.IsCompleted: false } own)
+            return new DrainAnswer(false, node.NotStarted ?? $"{node.Name} is no member yet; ask another node.");
         try
         {
             var members = (await own.Place.ReadAsync().WaitAsync(cancel).ConfigureAwait(false)).In.ToList();

@@ -8,6 +8,12 @@ internal interface INodeView
     /// <summary>Whether this node can serve.</summary>
     HostState State { get; }
 
+    /// <summary>Says what to do if the host has not started this node yet; else null.</summary>
+    string? NotStarted => null;
+
+    /// <summary>Why the database heartbeat fails; null while it succeeds.</summary>
+    string? StoreFault => null;
+
     /// <summary>Members that are up, the oldest first.</summary>
     ImmutableArray<ChatNode> Nodes { get; }
 

@@ -85,6 +85,12 @@ internal sealed class NodeState : INodeView
         : life.StoreFault is null ? HostState.Serving
         : HostState.StoreAway;
 
+    public string? StoreFault => _life?.StoreFault;
+
+    public string? NotStarted => System is null
+        ? "The node has not started: it starts with the host, not with Build(). Make this call in a hosted service that is added after AddAkka."
+        : null;
+
     public ImmutableArray<ChatNode> Nodes
     {
         get

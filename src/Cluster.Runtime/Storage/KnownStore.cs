@@ -25,9 +25,11 @@ internal sealed class KnownStore(string data, StoreAddress store)
     public void Check(string id)
     {
         if (Read() is not { } known || known.StartsWith(id, StringComparison.Ordinal)) return;
-        throw new ClusterStartException(
-            ExitCodes.StoreMismatch,
-            $"{StoreLocation.Describe(store)} is not the database that this node has used before ({known[(known.IndexOf(' ', StringComparison.Ordinal) + 1)..]}). Correct Cluster:Store; if the database was changed or recreated on purpose, delete {_path}.");
+        var (now, before) = (StoreLocation.Describe(store), known[(known.IndexOf(' ', StringComparison.Ordinal) + 1)..]);
+        var fault = now == before
+            ? $"{now} is not the database that this node has used before: that one was deleted or replaced. Restore it, or correct Cluster:Store"
+            : $"{now} is not the database that this node has used before ({before}). Correct Cluster:Store";
+        throw new ClusterStartException(ExitCodes.StoreMismatch, $"{fault}; if the database was changed or recreated on purpose, delete {_path}.");
     }
 
     /// <summary>Keeps it for the next start. A full disk costs the check, not the service.</summary>

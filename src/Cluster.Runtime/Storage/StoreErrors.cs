@@ -30,6 +30,11 @@ internal static class StoreErrors
         : IsUnfitText(cause) ? "The database's encoding cannot hold this name or text. Use other characters, or have the database converted to UTF8."
         : null;
 
+    /// <summary>A sentence to append to a failure's text, which may come from another node; empty if there is no advice.</summary>
+    public static string AdviceOn(string failure) => failure.Contains("database is locked", StringComparison.Ordinal)
+        ? " Another connection holds the SQLite file's write lock. If that is a transaction of the application, commit it before this call."
+        : "";
+
     /// <summary>The driver's own words, without the details that may quote stored values.</summary>
     public static string Describe(Exception cause) => (cause is PostgresException server ? server.MessageText : WithCauses(cause)).TrimEnd('.');
 

@@ -26,6 +26,15 @@ public sealed class StoreOptions : IRereadsSecret
 
     void IRereadsSecret.CameFrom(string path) => PostgresFile = path;
 
+    /// <summary>Warnings about values that are valid, but probably mistakes.</summary>
+    internal IEnumerable<string> Doubts()
+    {
+        string[] ofMemory = [":memory:", "mode=memory"];
+        if (!ofMemory.Any(word => Sqlite.Replace(" ", "", StringComparison.Ordinal).Contains(word, StringComparison.OrdinalIgnoreCase))) yield break;
+        yield return "Cluster:Store:Sqlite asks for an in-memory database, which a node cannot use. The data is kept in the file " +
+            $"{Path.GetFullPath(StoreLocation.FileOf(Sqlite))}, and outlasts this process. Name a file; in a test, call UseTemporaryCluster().";
+    }
+
     internal IEnumerable<string> Faults()
     {
         if (Sqlite.Length > 0 && Postgres.Length > 0)
