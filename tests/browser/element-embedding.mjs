@@ -48,6 +48,15 @@ export const embeddingCases = {
     await page.waitForFunction(() => document.querySelector('actor-cluster-room').client.node === 'n1');
   },
 
+  async 'a failing token-url is named, until it answers'({ open, part, page }) {
+    let answer = { status: 400 };
+    await open('<actor-cluster-room room="lobby" token-url="/token"></actor-cluster-room>', { '/token': route => route.fulfill(answer) });
+    await part('status', 'Signing in to the chat failed: token-url answered with status 400.').waitFor();
+    answer = { body: 'valid' };
+    await page.waitForFunction(() => document.querySelector('actor-cluster-room').client.node === 'n1');
+    assert.equal(await part('status', 'token-url').count(), 0);
+  },
+
   async 'it survives being moved, removed, added again and given another room'({ gateway, open, part, room, page }) {
     gateway.store({ text: 'in the lobby' });
     gateway.store({ text: 'in the yard' }, 'yard');

@@ -2,6 +2,7 @@
 
 import { Outbox } from './outbox.js';
 import { Profiles } from './profiles.js';
+import { tokenUrlFaultIn } from './settings.js';
 import { Timeline } from './timeline.js';
 
 /** @import { ClusterClient, ConnectionChange, Item } from '../actor-cluster-client.js' */
@@ -25,6 +26,8 @@ export class Conversation {
   state = 'connecting';
   /** Why it has ended. @type {Failure | null} */
   ending = null;
+  /** How token-url has answered, if the last connection attempt failed for that reason. */
+  tokenUrlFault = '';
   /** Null until the room is joined. @type {Timeline | null} */
   timeline = null;
   role = '';
@@ -190,6 +193,7 @@ export class Conversation {
     if (this.state === 'ended') return;
     if (change.state === 'connected') this.state = 'connected';
     else if (change.state === 'lost') this.state = 'reconnecting';
+    this.tokenUrlFault = 'reason' in change ? tokenUrlFaultIn(change.reason) : '';
     this.#listener.changed();
     this.#listener.connection(change);
     if (change.state === 'ended') this.#end({ code: change.code, message: change.reason });

@@ -38,6 +38,12 @@ export function clientOptionsOf(element, accessToken) {
 }
 
 /**
+ * What `fetchToken` has reported, if that is why a connection attempt failed; else empty.
+ * @param {string} reason
+ */
+export function tokenUrlFaultIn(reason) { return /token-url answered .*/.exec(reason)?.[0] ?? ''; }
+
+/**
  * The messages of its errors never quote the response, which may hold a token.
  * @param {string} url
  * @param {AbortSignal} signal

@@ -111,8 +111,9 @@ export class View {
 
   #draw() {
     const conversation = this.#conversation;
-    const { state = 'ended', ending, timeline } = conversation ?? {};
-    setText(this.#status, ending ? ENDINGS.get(ending.code) ?? ending.message : STATES[state]);
+    const { state = 'ended', ending, timeline, tokenUrlFault } = conversation ?? {};
+    const status = ending ? ENDINGS.get(ending.code) ?? ending.message : STATES[state];
+    setText(this.#status, tokenUrlFault ? `Signing in to the chat failed: ${tokenUrlFault}` : status);
     this.#banner.dataset.state = state;
     this.#banner.classList.toggle('unseen', this.#status.textContent === '');
     this.#reconnect.hidden = !ending;
