@@ -2,193 +2,238 @@
 # Runs the README's server as its reader would: once from the packages built here, once from the projects of this clone, outside of it.
 # Then, from the packages: the manual's examples, a program with the runtime alone, and the folders of examples/.
 # ./run.sh --without-browser: leaves out the chats in Chromium. tests/browser/run.sh installs the tools from npm.
-# Ends with "N passed, N failed".
+# Needs a Release build of the solution. Ends with "N passed, N failed".
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd) || exit 2
+here=$root/tests/packages
 work=$(mktemp -d) || exit 2
-server="" second=""
-trap 'kill $server $second 2>/dev/null; rm -rf "$work"' EXIT
-passed=0 failed=0
+stop_jobs() { kill $(jobs -p) 2>/dev/null; wait; }
+trap 'stop_jobs; rm -rf "$work"' EXIT
 browser=$([ "${1:-}" = --without-browser ] || echo yes)
 unset CI # The reader's project has no lock file.
+cd "$work" && mkdir readers installed || exit 2
 
-for project in Runtime Core Gateway SignalR Client Testing Cli; do
-  dotnet pack "$root/src/Cluster.$project" -c Release --no-build -o "$work/feed" -v quiet --nologo >"$work/pack" 2>&1 || { cat "$work/pack" >&2; echo "packages: Cluster.$project does not pack." >&2; exit 1; }
-done
-version=$(basename "$work"/feed/ActorCluster.Gateway.*.nupkg .nupkg | sed 's/ActorCluster.Gateway.//')
-
-count() { # what failed, log files; counts the exit code of the command before it
-  if [ $? = 0 ]; then passed=$((passed + 1)); return; fi
-  echo "packages: $1" >&2
-  tail -n 20 "${@:2}" >&2 2>/dev/null
-  failed=$((failed + 1))
+# One MSBuild run for many projects saves its start and a restore for each.
+solution() { # name, project files
+  local number=0 file
+  for file in "${@:2}"; do echo "<Folder Name=\"/$((++number))/\"><Project Path=\"$file\" /></Folder>"; done |
+    sed '1i<Solution>' | sed '$a</Solution>' >"$1.slnx"
 }
-project() { # name, items
-  mkdir "$work/$1"
-  cat >"$work/$1/$1.csproj" <<XML
-<Project Sdk="Microsoft.NET.Sdk.Web">
-  <PropertyGroup><TargetFramework>net10.0</TargetFramework><Nullable>enable</Nullable><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+project() { # folder, items, SDK, framework
+  mkdir "$1" && cat >"$1/${1##*/}.csproj" <<XML
+<Project Sdk="${3:-Microsoft.NET.Sdk.Web}">
+  <PropertyGroup><TargetFramework>${4:-net10.0}</TargetFramework><Nullable>enable</Nullable><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
   <ItemGroup>$2</ItemGroup>
 </Project>
 XML
 }
-# Packages of ours come from the folder; a cache of its own, or those of an earlier build would be taken.
-build() { # folder, further arguments
-  dotnet build "$@" -c Release -v quiet --nologo -p:RestoreAdditionalProjectSources="$work/feed" -p:RestorePackagesPath="$work/cache" \
-    -p:RestoreFallbackFolders="${NUGET_PACKAGES:-$HOME/.nuget/packages}" >"$1/build" 2>&1
+ours() { printf "<PackageReference Include=\"ActorCluster.%s\" Version=\"$version\" />" "$@"; }
+usings() { printf '<Using Include="%s" />' "$@"; }
+block() { awk -v start="\`\`\`$1" '$0 == start {on=1; next} on && /^```/{exit} on' "$2"; }
+readme() { # folder, reference
+  project "$@" && mkdir "$1/wwwroot" && block csharp "$root/README.md" >"$1/Program.cs" && block html "$root/README.md" >"$1/wwwroot/index.html"
 }
+build() { dotnet build "$@" -c Release -v quiet --nologo; }
+
+solution packed "$root"/src/Cluster.{Runtime,Core,Gateway,SignalR,Client,Testing,Cli}/*.csproj
+dotnet pack packed.slnx -c Release --no-build -o feed -v quiet --nologo >pack 2>&1 ||
+  { cat pack >&2; echo "packages: the projects do not pack." >&2; exit 1; }
+version=$(basename feed/ActorCluster.Gateway.*.nupkg .nupkg | sed 's/ActorCluster.Gateway.//')
+
+# Our packages come from the feed into a cache of their own. Of the user's cache, those of an earlier build must not be taken.
+ln -s "${NUGET_PACKAGES:-$HOME/.nuget/packages}"/* installed && rm -f installed/actorcluster.*
+cat >readers/Directory.Build.props <<XML
+<Project>
+  <PropertyGroup>
+    <RestoreAdditionalProjectSources>$work/feed</RestoreAdditionalProjectSources>
+    <RestorePackagesPath>$work/cache</RestorePackagesPath>
+    <RestoreFallbackFolders>$work/installed</RestoreFallbackFolders>
+    <NuGetAudit>false</NuGetAudit>
+  </PropertyGroup>
+</Project>
+XML
+
+readme FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />"
+readme readers/FromPackages "$(ours Gateway)"
+sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
+project readers/Runtime "$(ours Runtime)"
+cp "$here/RuntimeOnly.cs" readers/Runtime
+project readers/Manual "$(ours Gateway SignalR)
+  <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
+  $(printf '<PackageReference Include="Microsoft.%s" Version="10.0.15" />' AspNetCore.{Mvc.Testing,OpenApi})
+  <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
+  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Feed,Gateway,Hosting,Jobs,Presence,SignalR,Users} \
+    Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence.Sql.Hosting,Remote.Hosting} \
+    Microsoft.{AspNetCore.Mvc.Testing,AspNetCore.SignalR,EntityFrameworkCore} System.Security.Claims System.Text.Json)
+  <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
+block csharp "$root/build/package/README.md" >readers/Manual/Program.cs
+awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
+  "$root"/docs/{controllers,users,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences}.md
+for example in existing-cluster moderation shop signalr; do
+  mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
+done
+
+# A project that does not build fails its own check, which finds no assembly.
+solution readers readers/*/*.csproj FromProjects/*.csproj
+build readers.slnx -p:ShouldUnsetParentConfigurationAndPlatform=false -clp:ErrorsOnly >build 2>&1 || cat build >&2
+out=bin/Release/net10.0
+
 answers() { # expected part, arguments of curl; asks again for 30 s
   local until=$((SECONDS + 30))
   while [[ $(curl -s -m 20 "${@:2}") != *"$1"* ]]; do
-    [ $SECONDS -lt $until ] || { echo "packages: no '$1' from ${*:2}" >&2; return 1; }
+    [ $SECONDS -lt $until ] || { echo "no '$1' from ${*:2}"; return 1; }
     sleep 0.2
   done
 }
-
-block() { awk -v start="\`\`\`$1" '$0 == start {on=1; next} on && /^```/{exit} on' "$root/README.md"; }
-readme() { # name, reference
-  project "$@" && mkdir "$work/$1/wwwroot" && block csharp >"$work/$1/Program.cs" && block html >"$work/$1/wwwroot/index.html"
+# Sets the URLs one and two, and the ports seed and link. They are reserved until the check ends.
+reserve_ports() {
+  coproc node "$here/ports.mjs" 4
+  read -r one two seed link <&"${COPROC[0]}" && one=http://127.0.0.1:$one two=http://127.0.0.1:$two
+}
+# Starts a program of the current folder; $! is its process.
+serve() { # assembly, name of its log, URL, further arguments
+  [ -e "$out/$1.dll" ] || return
+  dotnet "$out/$1.dll" --urls "${@:3}" >"log.$2" 2>&1 &
 }
 # As on a machine of its own: another home, where the framework keeps its keys, and another folder.
-readme_node() { # project, node, URL
-  mkdir "$work/$1/$2" && cd "$work/$1/$2" && HOME=$PWD Cluster__Secret=a-long-random-text Cluster__Store__Sqlite=../data/cluster.db \
-    exec dotnet "../bin/Release/net10.0/$1.dll" --urls "$3" --Cluster:Node:Name "$2" >"../log.$2" 2>&1
+readme_node() { # assembly, node, URL
+  [ -e "$out/$1.dll" ] && mkdir "$2" || return
+  (cd "$2" && HOME=$PWD Cluster__Secret=a-long-random-text Cluster__Store__Sqlite=../data/cluster.db \
+    exec dotnet "../$out/$1.dll" --urls "$3" --Cluster:Node:Name "$2") >"log.$2" 2>&1 &
 }
-token_of() { curl -s "$1/token?user=ann" | sed 's/.*"accessToken":"\([^"]*\)".*/\1/'; }
-stop() { kill "$server" && wait "$server" && server=""; }
-abandon() { kill $server $second 2>/dev/null; wait; server="" second=""; }
+stop() { kill "$1" && wait "$1"; }
+in_browser() { [ -z "$browser" ] || timeout 120 node "$here/pages.mjs" "$@"; }
 
 from_packages() {
-  local port=$((20000 + RANDOM % 10000)) api="$work/FromPackages/api"
-  local one=http://localhost:$port two=http://localhost:$((port + 1))
-  readme FromPackages "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />" &&
-    sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' "$work/FromPackages/Program.cs" &&
-    build "$work/FromPackages" || return
-  readme_node FromPackages one "$one" &
-  server=$!
-  answers '"ready"' "$one/health/ready" || return
-  readme_node FromPackages two "$two" &
-  second=$!
-  mkdir "$api" && ln -s "$root/node_modules" "$api" && cp "$root/tests/packages/api.mjs" "$api" || return
-  (cd "$api" && node_modules/.bin/openapi-typescript "$one/api/chat/openapi.json" -o api.d.ts >/dev/null &&
-    node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --target es2022 --module nodenext api.mjs) >&2 || return
-  answers '"ready"' "$two/health/ready" && timeout 60 node "$api/api.mjs" "$one" "$two" || return
-  timeout 60 node "$root/tests/packages/hubs.mjs" rooms "$one" "$two" || return
-  if [ -n "$browser" ]; then timeout 120 node "$root/tests/packages/pages.mjs" readme "$one" $server || return; else stop || return; fi
-  server=$second second="" && stop
+  reserve_ports && readme_node FromPackages one "$one" && first=$! && answers '"ready"' "$one/health/ready" || return
+  readme_node FromPackages two "$two" && second=$! || return
+  mkdir api && ln -s "$root/node_modules" api && cp "$here/api.mjs" api || return
+  (cd api && node_modules/.bin/openapi-typescript "$one/api/chat/openapi.json" -o api.d.ts &&
+    node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --target es2022 --module nodenext api.mjs) || return
+  answers '"ready"' "$two/health/ready" && timeout 60 node api/api.mjs "$one" "$two" || return
+  timeout 60 node "$here/hubs.mjs" rooms "$one" "$two" || return
+  if [ -n "$browser" ]; then in_browser readme "$one" $first; else stop $first; fi && stop $second
 }
-from_packages
-count "the README's server failed from the packages." "$work"/FromPackages/{build,log.one,log.two}
-abandon
-read -r csharp html <<<"$(block csharp | wc -l) $(block html | wc -l)"
-echo "The README's chat: $csharp lines of C#, $html of HTML."
-[ "$csharp" -le 25 ] && [ "$html" -le 5 ]
-count "the README's chat is longer than 25 lines of C# and 5 of HTML." /dev/null
 
 from_projects() {
-  local url=http://localhost:$((20000 + RANDOM % 10000))
-  readme FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />" || return
-  dotnet build "$work/FromProjects" -c Release -v quiet --nologo >"$work/FromProjects/build" 2>&1 || return
-  readme_node FromProjects one "$url" &
-  server=$!
-  answers '"ready"' "$url/health/ready" && answers 'customElements' "$url/_content/ActorCluster.Gateway/actor-cluster-room.js" &&
-    answers '"seq":1' -X PUT -H "Authorization: Bearer $(token_of "$url")" "$url/api/chat/rooms/lobby/members/me" && stop
+  reserve_ports && readme_node FromProjects one "$one" && first=$! && answers '"ready"' "$one/health/ready" || return
+  token=$(curl -s "$one/token?user=ann" | sed 's/.*"accessToken":"\([^"]*\)".*/\1/')
+  answers 'customElements' "$one/_content/ActorCluster.Gateway/actor-cluster-room.js" &&
+    answers '"seq":1' -X PUT -H "Authorization: Bearer $token" "$one/api/chat/rooms/lobby/members/me" && stop $first
 }
-from_projects
-count "the README's server failed from the projects." "$work"/FromProjects/{build,log.one}
-abandon
 
-usings() { printf '<Using Include="%s" />' "$@"; }
-project Manual "<PackageReference Include=\"ActorCluster.Gateway\" Version=\"$version\" />
-  <PackageReference Include=\"ActorCluster.SignalR\" Version=\"$version\" />
-  <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
-  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Feed,Gateway,Hosting,Jobs,Presence,SignalR,Users} Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting} \
-    Akka.{Persistence.Sql.Hosting,Remote.Hosting} Microsoft.AspNetCore.SignalR System.Security.Claims System.Text.Json)"
-awk -v to="$work/Manual" -f "$root/tests/packages/snippets.awk" "$root"/README.md \
-  "$root"/docs/{getting-started,existing-cluster,guide,controllers,users,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences}.md &&
-  [ -e "$work/Manual/Example10.cs" ] && build "$work/Manual" -p:OutputType=Library
-count "an example of the manual does not compile." "$work/Manual/build"
+short_readme() {
+  csharp=$(block csharp "$root/README.md" | wc -l) html=$(block html "$root/README.md" | wc -l)
+  echo "The README's chat: $csharp lines of C#, $html of HTML."
+  [ "$csharp" -le 25 ] && [ "$html" -le 5 ]
+}
 
-project Runtime "<PackageReference Include=\"ActorCluster.Runtime\" Version=\"$version\" />"
-cp "$root/tests/packages/RuntimeOnly.cs" "$work/Runtime"
-build "$work/Runtime" && ! grep -iE 'MailKit|Quartz|linq2db|Akka.Persistence.Sql' "$work/Runtime/obj/project.assets.json" >&2 &&
-  (cd "$work/Runtime" && timeout 60 dotnet bin/Release/net10.0/Runtime.dll --Cluster:Store:Sqlite=own.db >log 2>&1)
-count "a singleton actor does not run with ActorCluster.Runtime alone, or that package brings too much." "$work"/Runtime/{build,log}
+manual() { [ -e Example10.cs ] && [ -e $out/Manual.dll ]; }
+
+runtime_alone() {
+  ! grep -iE 'MailKit|Quartz|linq2db|Akka.Persistence.Sql' obj/project.assets.json && timeout 60 dotnet $out/Runtime.dll --Cluster:Store:Sqlite=own.db
+}
 
 existing_cluster() {
-  local port=$((20000 + RANDOM % 10000))
-  local one=http://localhost:$port two=http://localhost:$((port + 1)) seed=$((port + 2))
-  cp -r "$root/examples/existing-cluster" "$work/shop" && build "$work/shop" || return
-  (cd "$work/shop" && exec dotnet bin/Release/net10.0/Shop.dll --urls "$one" --Seed $seed --Port $seed) >"$work/shop/log1" 2>&1 &
-  server=$!
-  answers '"ready"' "$one/health/ready" && answers "term 1 in process $server" "$one/cashier" || return
-  (cd "$work/shop" && exec dotnet bin/Release/net10.0/Shop.dll --urls "$two" --Seed $seed --Port $((port + 3))) >"$work/shop/log2" 2>&1 &
-  second=$!
-  answers '"ready"' "$two/health/ready" && answers '"seq":2' -d '' "$one/rooms/lobby?text=hello" || return
-  kill $server && wait $server || return
+  reserve_ports && serve Shop one "$one" --Seed "$seed" --Port "$seed" && first=$! || return
+  answers '"ready"' "$one/health/ready" && answers "term 1 in process $first" "$one/cashier" || return
+  serve Shop two "$two" --Seed "$seed" --Port "$link" && second=$! || return
+  answers '"ready"' "$two/health/ready" && answers '"seq":2' -d '' "$one/rooms/lobby?text=hello" && stop $first || return
   answers '"seq":3' -d '' "$two/rooms/lobby?text=again" && answers '"text":"hello"' "$two/rooms/lobby" &&
-    answers "term 2 in process $second" "$two/cashier" && kill $second && wait $second && server="" second=""
+    answers "term 2 in process $second" "$two/cashier" && stop $second
 }
-existing_cluster
-count "examples/existing-cluster failed." "$work"/shop/{build,log1,log2}
-abandon
 
-example() { # folder, assembly, URL, further arguments
-  cp -r "$root/examples/$1" "$work/example-$1" && build "$work/example-$1" || return
-  (cd "$work/example-$1" && exec dotnet "bin/Release/net10.0/$2.dll" --urls "${@:3}" >log 2>&1) &
-  server=$!
-  answers '"ready"' "$3/health/ready"
+shop() {
+  reserve_ports && serve Shop one "$one" && first=$! && answers '"ready"' "$one/health/ready" || return
+  answers Espresso -d '' -H "Authorization: Bearer $(curl -s "$one/token?user=c-42")" "$one/orders" &&
+    in_browser shop "$one" && ! grep -a eyJ log.one && stop $first
 }
-url=http://localhost:$((20000 + RANDOM % 10000))
-example shop Shop "$url" && answers Espresso -d '' -H "Authorization: Bearer $(curl -s "$url/token?user=c-42")" "$url/orders" &&
-  { [ -z "$browser" ] || timeout 120 node "$root/tests/packages/pages.mjs" shop "$url"; } && ! grep -a eyJ "$work/example-shop/log" && stop
-count "examples/shop failed." "$work"/example-shop/{build,log}
-abandon
 
 # The commands of its README, as they stand.
 moderation() {
-  local host=localhost:$((20000 + RANDOM % 10000)) said
-  example moderation Moderation "http://$host" --Cluster:Webhooks:archive:Url "http://$host/webhook" || return
-  said=$(awk '/^```sh/{on=1; next} /^```/{on=0} on' "$root/examples/moderation/README.md" | sed "s/localhost:8080/$host/" | bash 2>/dev/null)
-  [[ $said == *'Links are not allowed here.'* ]] && answers '["ann: pay with [card number]","ann: !rules",": No links, no card numbers."]' "$host/archive" &&
-    answers 401 -o /dev/null -w '%{http_code}' -d '{}' "$host/webhook" && stop
+  reserve_ports && serve Moderation one "$one" --Cluster:Webhooks:archive:Url "$one/webhook" && first=$! || return
+  answers '"ready"' "$one/health/ready" || return
+  said=$(awk '/^```sh/{on=1; next} /^```/{on=0} on' README.md | sed "s/localhost:8080/${one#http://}/" | bash 2>/dev/null)
+  [[ $said == *'Links are not allowed here.'* ]] &&
+    answers '["ann: pay with [card number]","ann: !rules",": No links, no card numbers."]' "$one/archive" &&
+    answers 401 -o /dev/null -w '%{http_code}' -d '{}' "$one/webhook" && stop $first
 }
-moderation
-count "examples/moderation failed." "$work"/example-moderation/{build,log}
-abandon
 
 signalr() {
-  local port=$((20000 + RANDOM % 10000))
-  local one=http://localhost:$port two=http://localhost:$((port + 1)) seed=$((port + 2))
-  cp -r "$root/examples/signalr" "$work/online" && build "$work/online" || return
-  [ "$(grep -o 'dependency id="[^"]*"' "$work"/cache/actorcluster.signalr/*/*.nuspec | cut -d'"' -f2 | sort -u | xargs)" = "Akka.Cluster Akka.Hosting" ] || return
-  (cd "$work/online" && exec dotnet bin/Release/net10.0/Online.dll --urls "$one" --Seed $seed) >"$work/online/log1" 2>&1 &
-  server=$!
-  answers 'Who is online' "$one" || return
-  (cd "$work/online" && exec dotnet bin/Release/net10.0/Online.dll --urls "$two" --Seed $seed --Port $((port + 3))) >"$work/online/log2" 2>&1 &
-  second=$!
-  answers 'Who is online' "$two" && timeout 90 node "$root/tests/packages/hubs.mjs" backplane "$one" "$two" &&
-    { [ -z "$browser" ] || timeout 120 node "$root/tests/packages/pages.mjs" online "$one" $second "$two"; }
+  [ "$(grep -o 'dependency id="[^"]*"' "$work"/cache/actorcluster.signalr/*/*.nuspec | cut -d'"' -f2 | sort -u | xargs)" = "Akka.Cluster Akka.Hosting" ] &&
+    reserve_ports && serve Online one "$one" --Seed "$seed" && answers 'Who is online' "$one" || return
+  serve Online two "$two" --Seed "$seed" --Port "$link" && second=$! || return
+  answers 'Who is online' "$two" && timeout 90 node "$here/hubs.mjs" backplane "$one" "$two" && in_browser online "$one" $second "$two"
 }
-signalr
-count "examples/signalr failed, or its package depends on more than Akka.Cluster and Akka.Hosting." "$work"/online/{build,log1,log2}
-abandon
+
+# On .NET 8 the client and the backplane compile, and each other package says that it needs .NET 10.
+on_net8() {
+  project Fits "$(ours Client SignalR)" Microsoft.NET.Sdk net8.0
+  project Gateway "$(ours Gateway)" Microsoft.NET.Sdk net8.0
+  project Others "$(ours Runtime Core Testing)" Microsoft.NET.Sdk net8.0
+  echo 'record Uses(ActorCluster.Client.ClusterClient Client, ActorCluster.SignalR.ClusterBackplaneOptions Options);' >Fits/Uses.cs
+  solution both {Fits,Gateway}/*.csproj
+  ! build both.slnx >log.gateway 2>&1 && grep -q 'ActorCluster.Gateway needs .NET 10' log.gateway && [ -e Fits/bin/Release/net8.0/Fits.dll ] &&
+    ! dotnet restore Others >log.others 2>&1 && grep -q 'supports: net10.0' log.others || return
+  for name in Runtime Core Testing; do grep -q "NU1202: Package ActorCluster.$name " log.others || return; done
+}
+
+# The installed tool, on the store that the server has left, and with the former engine's tool in it.
+tool() {
+  export DOTNET_ROOT=${DOTNET_ROOT:-$(dirname "$(readlink -f "$(command -v dotnet)")")}
+  dotnet tool install ActorCluster.Cli --version "$version" --source "$work/feed" --tool-path tool &&
+    tool/actorcluster check --store "sqlite:$work/readers/FromPackages/data/cluster.db" && tool/actorcluster version --former
+}
 
 # Akka's durable distributed data fails with any LightningDB but the one that it was built against.
-if specs=$(cat "$work"/cache/actorcluster.{runtime,core,gateway}/*/*.nuspec) && [[ $specs != *'id="LightningDB"'* ]]; then
-  passed=$((passed + 1))
-else
-  echo "packages: ours demand a version of LightningDB." >&2
-  failed=$((failed + 1))
-fi
-# The installed tool, on the store that the server has left, and with the former engine's tool in it.
-if dotnet tool install ActorCluster.Cli --version "$version" --source "$work/feed" --tool-path "$work/tool" >"$work/said" 2>&1 &&
-  export DOTNET_ROOT=${DOTNET_ROOT:-$(dirname "$(readlink -f "$(command -v dotnet)")")} &&
-  "$work/tool/actorcluster" check --store "sqlite:$work/FromPackages/data/cluster.db" >"$work/said" 2>&1 && "$work/tool/actorcluster" version --former >"$work/said" 2>&1; then
-  passed=$((passed + 1))
-else
-  echo "packages: the installed tool failed: $(cat "$work/said")" >&2
-  failed=$((failed + 1))
-fi
-echo "$passed passed, $failed failed"
-[ "$failed" = 0 ]
+without_lightningdb() { specs=$(cat cache/actorcluster.{runtime,core,gateway}/*/*.nuspec) && [[ $specs != *'id="LightningDB"'* ]]; }
+
+bounded_akka() {
+  for spec in cache/actorcluster.{runtime,core,gateway,signalr,testing}/*/*.nuspec; do
+    grep -q 'id="Akka.Cluster"' "$spec" && ! grep 'id="Akka' "$spec" | grep -vE 'version="\[1\.5\.[0-9]+, 1\.6\.0\)"' || return
+  done
+}
+
+package_pages() {
+  for folder in cache/actorcluster.{runtime,core,gateway,signalr,client,testing}/*/ tool/.store/actorcluster.cli/*/actorcluster.cli/*/; do
+    for part in '<tags>actorcluster ' '<description>' '<readme>README.md<'; do grep -q "$part" "$folder"*.nuspec || return; done
+    [ -s "${folder}README.md" ] && ! grep -P '\]\((?!https://)|<img' "${folder}README.md" || return
+  done
+}
+
+# Runs a check in a subshell that ends its own processes, with at most one other beside it.
+checks=0 running=0
+check() { # function, folder, what failed
+  checks=$((checks + 1))
+  if [ $running -lt 2 ]; then running=$((running + 1)); else wait -n; fi
+  (
+    trap stop_jobs EXIT
+    if cd "$2" && "$1" >"$work/said.$1" 2>&1; then : >"$work/passed.$1"; exit; fi
+    echo "packages: $3"$'\n'"$(tail -n 20 "$work/said.$1" log.* 2>/dev/null)" >&2
+  ) &
+}
+finish_checks() { wait; running=0; }
+
+mkdir readers/net8
+check from_packages readers/FromPackages "the README's server failed from the packages."
+check existing_cluster readers/existing-cluster "examples/existing-cluster failed."
+check signalr readers/signalr "examples/signalr failed, or its package depends on more than Akka.Cluster and Akka.Hosting."
+check shop readers/shop "examples/shop failed."
+check on_net8 readers/net8 "on .NET 8, a package neither works nor says that it needs .NET 10."
+check moderation readers/moderation "examples/moderation failed."
+check runtime_alone readers/Runtime "a singleton actor does not run with ActorCluster.Runtime alone, or that package brings too much."
+check from_projects FromProjects "the README's server failed from the projects."
+check manual readers/Manual "an example of the manual does not compile."
+check short_readme . "the README's chat is longer than 25 lines of C# and 5 of HTML."
+finish_checks
+check tool . "the installed tool failed."
+check without_lightningdb . "ours demand a version of LightningDB."
+check bounded_akka . "ours accept Akka.NET 1.6."
+finish_checks
+check package_pages . "a package lacks tags, a description or a readme, or its readme has a relative link or an image."
+finish_checks
+
+cat said.short_readme
+passed=$(ls | grep -c '^passed\.')
+echo "$passed passed, $((checks - passed)) failed"
+[ "$passed" = "$checks" ]

@@ -7,7 +7,7 @@ inside && /^```/ {
   file = to "/Example" ++count ".cs"
   print "// " FILENAME ":" FNR "\nnamespace Example" count ";\nstatic class Example\n{" > file
   print "static async Task RunAsync(AkkaConfigurationBuilder akka, WebApplicationBuilder builder, WebApplication app, IServiceProvider services," > file
-  print "  IChatRooms rooms, IPresence presence, IConferences conferences, CancellationToken cancel)\n{\n" statements "await Task.Yield();\n}\n}\n" types > file
+  print "  IChatRooms rooms, IPresence presence, IConferences conferences, string[] args, CancellationToken cancel)\n{\n" statements "await Task.Yield();\n}\n}\n" types > file
   close(file)
 }
 inside {
