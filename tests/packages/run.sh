@@ -122,6 +122,8 @@ from_projects() {
     answers '"seq":1' -X PUT -H "Authorization: Bearer $token" "$one/api/chat/rooms/lobby/members/me" && stop $first
 }
 
+from_clone() { "$here/clone.sh"; }
+
 short_readme() {
   csharp=$(block csharp "$root/README.md" | wc -l) html=$(block html "$root/README.md" | wc -l)
   echo "The README's chat: $csharp lines of C#, $html of HTML."
@@ -226,6 +228,7 @@ check from_projects FromProjects "the README's server failed from the projects."
 check manual readers/Manual "an example of the manual does not compile."
 check short_readme . "the README's chat is longer than 25 lines of C# and 5 of HTML."
 finish_checks
+check from_clone . "the README's commands failed in a fresh clone."
 check tool . "the installed tool failed."
 check without_lightningdb . "ours demand a version of LightningDB."
 check bounded_akka . "ours accept Akka.NET 1.6."
