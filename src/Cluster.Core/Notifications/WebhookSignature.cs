@@ -21,7 +21,7 @@ internal static class WebhookSignature
     private static byte[] KeyOf(string secret) =>
         EncodedIn(secret) is { } key && Base64.IsValid(key) ? Convert.FromBase64String(key) : Encoding.UTF8.GetBytes(secret);
 
-    /// <summary>What the standard's libraries decode from Base64 that lacks its padding or has the alphabet of URLs.</summary>
+    /// <summary>The bytes of Base64 that lacks its padding or has the alphabet of URLs; null for any other secret.</summary>
     private static byte[]? IrregularKeyOf(string secret)
     {
         if (EncodedIn(secret) is not { } key || Base64.IsValid(key)) return null;

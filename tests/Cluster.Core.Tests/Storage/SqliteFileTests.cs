@@ -56,7 +56,7 @@ public sealed class SqliteFileTests : IDisposable
     }
 
     [Fact]
-    [Trait("Needs", "linux")]
+    [Trait(Needs.Name, Needs.Linux)]
     [UnsupportedOSPlatform("windows")]
     public void A_turnstile_that_its_owner_cannot_open_is_repaired()
     {
