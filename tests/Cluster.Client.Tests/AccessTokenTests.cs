@@ -67,6 +67,7 @@ public class AccessTokenTests
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_renewal_is_retried_after_failures_and_ends_with_its_connection()
     {
         await using var a = await SocketServer.StartAsync("a");

@@ -1,6 +1,7 @@
 namespace ActorCluster.Client.Tests;
 
 /// <summary>A node whose connection stands, but which does not answer.</summary>
+[Trait(Needs.Name, Needs.Time)]
 public class SilentNodeTests
 {
     [Fact]
@@ -8,7 +9,7 @@ public class SilentNodeTests
     {
         await using var a = await SocketServer.StartAsync("a");
         await using var b = await SocketServer.StartAsync("b");
-        await using var client = new ClusterClient(new() { Hosts = [a.Address, b.Address], Time = new FastTime() });
+        await using var client = new ClusterClient(new() { Hosts = [a.Address, b.Address], Time = new FastTime(), ConnectTimeout = Limit });
         var lost = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
         client.ConnectionChanged += change =>
         {
@@ -31,7 +32,7 @@ public class SilentNodeTests
     {
         await using var a = await SocketServer.StartAsync("a");
         var time = new FastTime();
-        await using var client = new ClusterClient(new() { Hosts = [a.Address], Time = time });
+        await using var client = new ClusterClient(new() { Hosts = [a.Address], Time = time, ConnectTimeout = Limit });
         client.Typing += _ => time.Await(seconds: 20);
         var server = await client.ConnectToAsync(a);
         var saying = client.SayAsync("raku", "hi", Cancel);

@@ -58,7 +58,7 @@ internal sealed class RealNode : IAsyncDisposable
     {
         await _app.StopAsync();
         await _app.DisposeAsync();
-        using var own = new SqliteConnection($"Data Source={_store}");
+        using var own = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = _store }.ConnectionString);
         SqliteConnection.ClearPool(own);
     }
 

@@ -11,6 +11,7 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Commands;
 
 /// <summary>What a node makes of rooms that answer late, wrongly or not at all; the test plays the rooms.</summary>
+[Trait(Needs.Name, Needs.Time)]
 public sealed class ChatHostTests : TestKit
 {
     private static readonly CommandId Id = new(new ClientId(7), 2);

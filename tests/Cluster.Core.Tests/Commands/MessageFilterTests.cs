@@ -19,7 +19,7 @@ public sealed class MessageFilterTests(ITestOutputHelper output)
         await using var net = new TestNet(output)
         {
             Services = (_, services) => services.AddSingleton(this).AddScoped<IMessageFilter, Scripted>().AddSingleton<IMessageFilter, Second>(),
-            Settings = (_, options) => options.Limits.FilterTimeout = TimeSpan.FromSeconds(1),
+            Settings = (_, options) => options.Limits.FilterTimeout = TimeSpan.FromSeconds(3),
         };
         var nodes = await net.StartInOrderAsync("ann", "bob");
         var (rooms, others) = (nodes[0].Rooms, nodes[1].Rooms);

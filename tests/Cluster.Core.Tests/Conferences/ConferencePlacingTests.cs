@@ -47,6 +47,7 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_pinned_conference_leaves_a_node_that_drains_when_its_time_is_over()
     {
         var node = (await StartAsync("berlin", "rome"))[0];

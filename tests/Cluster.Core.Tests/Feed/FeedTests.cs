@@ -48,8 +48,9 @@ public sealed class FeedTests(ITestOutputHelper output)
     [Fact]
     public async Task A_handler_that_throws_or_hangs_gets_the_event_again_and_continues_after_a_restart()
     {
-        await using var net = Net(akka => akka.WithConferences().WithFeedHandler<Recorder>("stuck", feed => feed.Timeout = TimeSpan.FromMilliseconds(300)));
         var (attempts, isBroken) = (0, true);
+        await using var net = Net(akka => akka.WithConferences()
+            .WithFeedHandler<Recorder>("stuck", feed => feed.Timeout = isBroken ? TimeSpan.FromMilliseconds(300) : TestCluster.Patience));
         _before = e => e.Entry.Text != "poison" || !isBroken ? Task.CompletedTask
             : Interlocked.Increment(ref attempts) == 2 ? new TaskCompletionSource().Task
             : throw new InvalidOperationException("The handler is broken.");

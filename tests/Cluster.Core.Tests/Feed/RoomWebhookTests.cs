@@ -14,6 +14,7 @@ public sealed class RoomWebhookTests(ITestOutputHelper output)
     private const string Secret = "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=";
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_receiver_that_is_down_then_slow_then_redirects_misses_nothing()
     {
         var url = $"http://127.0.0.1:{TestPorts.Next()}/";

@@ -141,10 +141,14 @@ public sealed class ImportTests
     public void One_description_for_several_hosts_labels_none() =>
         Assert.DoesNotContain(Changed(Cam, "東京 1号機;大阪 予備 表", "our two servers").Settings.Keys, key => key.Contains("Descriptions", StringComparison.Ordinal));
 
-    [Theory]
-    [InlineData("cam.clusterHost=a;b", "The key is called cam.clusterHosts")]
-    [InlineData("cam.clusterHosts=a:8080\ncam.serverDatePath=\\\\disk\\data", "a path of Windows")]
-    public async Task The_tool_fails_on_what_a_node_would_miss_or_refuse(string text, string told)
+    [Fact]
+    public Task The_tool_fails_on_what_a_node_would_miss() => ToolFailsAsync("cam.clusterHost=a;b", "The key is called cam.clusterHosts");
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
+    public Task The_tool_fails_on_what_a_node_would_refuse() => ToolFailsAsync("cam.clusterHosts=a:8080\ncam.serverDatePath=\\\\disk\\data", "a path of Windows");
+
+    private static async Task ToolFailsAsync(string text, string told)
     {
         var folder = Directory.CreateTempSubdirectory("actorcluster-import-");
         await File.WriteAllTextAsync(Path.Combine(folder.FullName, Cam), text);

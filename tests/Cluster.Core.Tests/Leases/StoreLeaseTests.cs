@@ -54,7 +54,7 @@ public sealed class SqliteLeaseTests : StoreLeaseTests, IDisposable
 {
     private readonly TestStore _store = new();
 
-    protected override string StoreSetting => $"store.sqlite = \"{_store.File}\"";
+    protected override string StoreSetting => _store.Hocon;
 
     [Fact]
     [Trait(Needs.Name, Needs.Linux)]

@@ -99,7 +99,7 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         Assert.Contains(cluster.Log, line => line.Contains("No member has the role 'chat'", StringComparison.Ordinal));
         await StockCluster.ReadyAsync(await cluster.StartAsync(akka => akka.WithChatRooms("chat").WithPresence("chat"), role: "chat"));
         Assert.Equal(1, (await Hosting.TestNet.AnswerAsync(() => rooms.JoinAsync("lobby", "eve"))).Seq);
-        Assert.False(await caller.GetRequiredService<IPresence>().IsOnlineAsync("eve"));
+        Assert.False(await Hosting.TestNet.AnswerAsync(() => caller.GetRequiredService<IPresence>().IsOnlineAsync("eve")));
         Assert.DoesNotContain(cluster.Log, line => line.Contains("serializ", StringComparison.OrdinalIgnoreCase));
     }
 

@@ -15,15 +15,19 @@ public sealed class JournalDatabaseTests
     [InlineData("PostgreSQL.15", "Host=db1;Username=shop;Password=hunter2", null, "PostgreSQL db1, schema actorcluster")]
     [InlineData("PostgreSQL", "Server=db1;User Id=shop;Search Path=Tenant1,public", null, "PostgreSQL db1, schema actorcluster_tenant1")]
     [InlineData("PostgreSQL.9.5", "Host=db1", "orders", "PostgreSQL db1, schema actorcluster_orders")]
-    [InlineData("SQLite.MS", "Cache=Shared;Data Source=/srv/shop.db", null, "SQLite /srv/shop.db")]
-    [InlineData("SQLite.Classic", "Filename=file:/srv/my%20shop.db?mode=rwc", null, "SQLite /srv/my shop.db")]
     public void It_is_that_of_the_journal(string provider, string connection, string? schema, string expected) =>
         Assert.Equal(expected, DatabaseOf(Clustered().WithSqlPersistence(connection, provider, schemaName: schema).WithChatRooms()));
 
     [Theory]
+    [InlineData("SQLite.MS", "Cache=Shared;Data Source=/srv/shop.db", "/srv/shop.db")]
+    [InlineData("SQLite.Classic", "Filename=file:/srv/my%20shop.db?mode=rwc", "/srv/my shop.db")]
+    public void It_is_the_file_of_the_journal(string provider, string connection, string file) =>
+        It_is_that_of_the_journal(provider, connection, null, $"SQLite {Path.GetFullPath(file)}");
+
+    [Theory]
     [InlineData("Store:Sqlite")]
     [InlineData("Sqlite")]
-    public void WithClusterStore_names_another_one(string key) => Assert.Equal("SQLite /srv/chat.db", DatabaseOf(Clustered()
+    public void WithClusterStore_names_another_one(string key) => Assert.Equal($"SQLite {Path.GetFullPath("/srv/chat.db")}", DatabaseOf(Clustered()
         .WithSqlPersistence("Server=db1", "SqlServer.2019").WithClusterStore(ExistingClusterTests.Section((key, "/srv/chat.db"))).WithChatRooms()));
 
     [Theory]

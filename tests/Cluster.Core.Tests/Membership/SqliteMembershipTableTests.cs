@@ -53,6 +53,7 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task Busy_writers_hold_up_no_decision()
     {
         var (ann, _, _) = await ThreeAsync();

@@ -51,6 +51,7 @@ public sealed class MailRelayTests(ITestOutputHelper output)
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
         using var signed = request.Create(authority, DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1), [1]);
-        return signed.CopyWithPrivateKey(key);
+        using var withKey = signed.CopyWithPrivateKey(key);
+        return X509CertificateLoader.LoadPkcs12(withKey.Export(X509ContentType.Pfx), null); // A server on Windows cannot use a key in memory.
     }
 }

@@ -73,7 +73,8 @@ public sealed class ClusterJournalTests : TestKit
     }
 
     private static ActorSystemSetup SetupOf(TestStore store) =>
-        JournalSetup.Setup(store.Address).And(BootstrapSetup.Create().WithConfig(JournalSetup.Config(store.Address).WithFallback(DefaultConfig)));
+        JournalSetup.Setup(store.Address).And(BootstrapSetup.Create()
+            .WithConfig(JournalSetup.Config(store.Address).WithFallback(Rooms.RoomActorTests.Patient).WithFallback(DefaultConfig)));
 
     private IActorRef Start() => Sys.ActorOf(Props.Create(() => new Counter()));
 

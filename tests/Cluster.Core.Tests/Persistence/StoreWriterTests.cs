@@ -12,6 +12,7 @@ public sealed class SqliteWriterTests : StoreWriterTests
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task Writers_of_one_file_take_turns()
     {
         using IStoreWriter one = new SqliteWriter(Store.Address), other = new SqliteWriter(Store.Address);

@@ -14,6 +14,9 @@ namespace ActorCluster.Tests.Rooms;
 /// <summary>What only the actor does: what it writes, when it answers, and how it ends.</summary>
 public sealed class RoomActorTests : TestKit
 {
+    /// <summary>The test kit's three seconds are too few for a commit on a busy machine.</summary>
+    internal const string Patient = "akka.test.single-expect-default = 20s";
+
     private readonly TestStore _store;
     private readonly RoomJournal _journal;
     private readonly WriteTurnstile _turnstile;
@@ -305,7 +308,7 @@ public sealed class RoomActorTests : TestKit
     }
 
     internal static ActorSystemSetup SetupOf(TestStore store) => JournalSetup.Setup(store.Address)
-        .And(BootstrapSetup.Create().WithConfig(JournalSetup.Config(store.Address).WithFallback(DefaultConfig)))
+        .And(BootstrapSetup.Create().WithConfig(JournalSetup.Config(store.Address).WithFallback(Patient).WithFallback(DefaultConfig)))
         .And(WireSerializer.Setup(RoomWire.Types));
 
     private IActorRef Start(string? name = null) =>

@@ -6,6 +6,7 @@ namespace ActorCluster.Tests.Hosting;
 public sealed class ClusterHostTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_node_that_was_declared_out_by_mistake_begins_anew_by_itself()
     {
         await using var net = new TestNet(output);

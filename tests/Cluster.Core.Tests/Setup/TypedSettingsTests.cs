@@ -45,7 +45,7 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
     public void A_secret_may_come_from_a_file(string key, string encoding, string lineEnd)
     {
         File.WriteAllText(_file, $"what the file holds{lineEnd}", Encoding.GetEncoding(encoding));
-        Assert.Equal("what the file holds", Read($$"""{"{{key}}":"{{_file}}"}""").Secret);
+        Assert.Equal("what the file holds", Read($$"""{"{{key}}":"{{FileInJson}}"}""").Secret);
     }
 
     [Theory]
@@ -54,7 +54,7 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
     [InlineData("""{"Limits":{"PassivateAfter":"02:00"} }""", "Cluster:Limits:PassivateAfter is '02:00', which is read as 2 hours and 0 minutes.")]
     [InlineData("""{"Secret":"FILE"}""", "Cluster:Secret is the path of a file, and that path itself is used as the value.")]
     public void What_is_probably_a_mistake_keeps_its_meaning_and_is_warned_of(string json, string warning) =>
-        Assert.StartsWith(warning, Assert.Single(NodeOf(json.Replace("FILE", _file, StringComparison.Ordinal)).Doubts), StringComparison.Ordinal);
+        Assert.StartsWith(warning, Assert.Single(NodeOf(json.Replace("FILE", FileInJson, StringComparison.Ordinal)).Doubts), StringComparison.Ordinal);
 
     [Fact]
     public void Any_text_is_a_value_or_none()
@@ -79,6 +79,8 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
 
         await nodes[0].ShowsAsync("audit", "what", "drain bob within 00:10:00");
     }
+
+    private string FileInJson => _file.Replace('\\', '/');
 
     public void Dispose() => File.Delete(_file);
 

@@ -18,7 +18,7 @@ public sealed class StoreDowningTests : IAsyncLifetime
     private readonly List<Cluster> _nodes = [];
     private readonly TestStore _store = new();
 
-    private string Sqlite => $"store.sqlite = \"{_store.File}\"";
+    private string Sqlite => _store.Hocon;
 
     [Fact]
     public async Task Of_two_the_younger_outlives_the_older()

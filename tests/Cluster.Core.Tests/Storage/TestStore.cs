@@ -32,6 +32,9 @@ internal sealed class TestStore : IDisposable
 
     public string File => Path.Combine(_folder!.FullName, "store.db");
 
+    /// <summary>The setting that names the file. HOCON would take the backslashes of Windows for escapes.</summary>
+    public string Hocon => $"store.sqlite = \"{File.Replace('\\', '/')}\"";
+
     /// <summary>Whoever has this file's lock holds up the nodes' writes to an SQLite store.</summary>
     public string Turnstile => Path.Combine(_folder!.FullName, "store.db.turnstile");
 

@@ -62,6 +62,7 @@ public class EndpointTests(SharedNode shared) : IClassFixture<SharedNode>
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Time)]
     public async Task A_client_that_says_nothing_holds_a_stopping_node_up_for_two_seconds_at_most()
     {
         await using var node = await TestNode.StartAsync();

@@ -135,8 +135,8 @@ public sealed class SignInTests : IDisposable
         await using (var both = await SignInServer.StartAsync(_folder, ("Cluster:Secret", "new,old"))) Assert.Equal("ann user", await _browser.MeAsync(both));
         await using var after = await SignInServer.StartAsync(_folder, ("Cluster:Secret", "new"));
         Assert.Equal("ann user", await _browser.MeAsync(after));
-        var stored = Encoding.UTF8.GetString(await File.ReadAllBytesAsync(_folder.At("cluster.db"), TestContext.Current.CancellationToken));
-        Assert.DoesNotContain("masterKey", stored, StringComparison.Ordinal);
+        using var stored = new StreamReader(new FileStream(_folder.At("cluster.db"), FileMode.Open, FileAccess.Read, FileShare.ReadWrite), Encoding.UTF8);
+        Assert.DoesNotContain("masterKey", await stored.ReadToEndAsync(), StringComparison.Ordinal);
     }
 
     [Theory] // the name that the browser asks | the cookie's domain

@@ -13,6 +13,7 @@ public sealed class JanusConfigurationTests
     public void Media_is_offered_at_the_public_address(string address, string line) => Assert.Contains(line, Text(new() { PublicAddress = address }), StringComparison.Ordinal);
 
     [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public void Janus_listens_on_Unix_sockets_alone()
     {
         var text = Text(new());

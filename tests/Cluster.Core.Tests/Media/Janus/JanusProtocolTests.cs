@@ -160,6 +160,7 @@ public sealed class JanusProtocolTests : IAsyncLifetime
 
     private static async Task UntilAsync(Func<bool> isSo, string what)
     {
-        for (var watch = Stopwatch.StartNew(); !isSo(); await Task.Delay(5)) Assert.True(watch.Elapsed < TimeSpan.FromSeconds(5), $"There was not {what} within 5 s.");
+        for (var watch = Stopwatch.StartNew(); !isSo(); await Task.Delay(5))
+            Assert.True(watch.Elapsed < TestCluster.Patience, $"There was not {what} within {TestCluster.Patience}.");
     }
 }
