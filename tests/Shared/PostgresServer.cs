@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using ActorCluster.Storage;
 using Npgsql;
 
@@ -27,7 +25,7 @@ public sealed class PostgresServer : IDisposable
     private readonly string _bin = FindPrograms();
     private readonly Process _guard;
     private readonly bool _fsync;
-    private int _port;
+    private readonly int _port = ActorCluster.Testing.TestPorts.Next();
     private string _settings = "";
 
     /// <summary>A server with an empty database. All of these have one system identifier.</summary>
@@ -47,7 +45,7 @@ public sealed class PostgresServer : IDisposable
             // The server refuses to run as root.
             if (Environment.IsPrivilegedProcess) Run("chown", "-R", "postgres", _folder.FullName);
             RunAsOwner(program, [.. arguments.Replace("@", passwordFile, StringComparison.Ordinal).Split(' '), Data]);
-            if (start) StartSomewhere();
+            if (start) Start();
         }
         catch
         {
@@ -62,6 +60,7 @@ public sealed class PostgresServer : IDisposable
     /// <summary>As one of several hosts.</summary>
     public string Host => $"127.0.0.1:{_port}";
 
+    /// <summary>The same after each restart.</summary>
     public int Port => _port;
 
     /// <summary>Holds its files, and belongs to the user that it runs as.</summary>
@@ -149,34 +148,11 @@ public sealed class PostgresServer : IDisposable
 
     internal static string FindPrograms()
     {
+        Needs.Use(Needs.Postgres);
         var onPath = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
         var installed = Directory.Exists("/usr/lib/postgresql") ? Directory.GetDirectories("/usr/lib/postgresql").Order().Reverse().Select(d => Path.Combine(d, "bin")) : [];
         return installed.Concat(onPath).FirstOrDefault(d => File.Exists(Path.Combine(d, "initdb")))
             ?? throw new InvalidOperationException("PostgreSQL is missing: no initdb on the PATH or below /usr/lib/postgresql. Install it: apt-get install postgresql");
-    }
-
-    /// <summary>On a port that is free; a connection of another test may take it first, and then there are others.</summary>
-    private void StartSomewhere()
-    {
-        for (var left = 5; ; left--)
-        {
-            _port = FreePort();
-            try
-            {
-                Start();
-                return;
-            }
-            catch (InvalidOperationException) when (left > 0 && File.ReadAllText(Path.Combine(_folder.FullName, "log")).Contains("Address already in use", StringComparison.Ordinal))
-            {
-            }
-        }
-    }
-
-    private static int FreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 
     /// <summary>A shell that cleans up once this process closes its end of the pipe, which a killed process does too; in a session of its own, so that it is not killed along.</summary>
