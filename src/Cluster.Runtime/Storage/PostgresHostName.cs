@@ -9,10 +9,13 @@ internal static partial class PostgresHostName
     /// <summary>A folder, or a name in Linux's abstract namespace.</summary>
     public static bool IsSocket(string host) => host.StartsWith('@') || Path.IsPathRooted(host);
 
+    /// <summary>The socket itself, which people give in place of its folder.</summary>
+    public static bool IsSocketFile(string host) => SocketFile().IsMatch(host);
+
     /// <summary>An IPv6 address has a port only after brackets, and is returned without them.</summary>
     public static (string Name, int? Port) Split(string host)
     {
-        var parts = WithPort().Match(host);
+        var parts = (IsSocketFile(host) ? SocketFile() : WithPort()).Match(host);
         var name = parts.Groups["name"].Value;
         var hasPort = parts.Success && (IsSocket(name) || !IsBareIPv6(name));
         return hasPort ? (Unbracketed(name), int.Parse(parts.Groups["port"].Value, CultureInfo.InvariantCulture)) : (Unbracketed(host), null);
@@ -26,4 +29,7 @@ internal static partial class PostgresHostName
 
     [GeneratedRegex("^(?<name>.*):(?<port>[0-9]{1,5})$")]
     private static partial Regex WithPort();
+
+    [GeneratedRegex(@"^(?<name>.+)[/\\]\.s\.PGSQL\.(?<port>[0-9]{1,5})$")]
+    private static partial Regex SocketFile();
 }

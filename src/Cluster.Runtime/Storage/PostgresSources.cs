@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using Npgsql;
 
@@ -37,6 +38,11 @@ internal sealed class PostgresSources(string connectionString, PostgresLogin log
         try
         {
             return await Of(host, kind).OpenConnectionAsync().ConfigureAwait(false);
+        }
+        catch (NpgsqlException failed)
+            when (PostgresHostName.IsSocket(host) && failed.InnerException is SocketException { SocketErrorCode: SocketError.AddressNotAvailable })
+        {
+            throw new NpgsqlException($"{failed.Message}: there is no such socket"); // .NET says "Cannot assign requested address".
         }
         catch (Exception unread) when (unread is CryptographicException or UnauthorizedAccessException or FileNotFoundException or DirectoryNotFoundException)
         {
@@ -101,7 +107,7 @@ internal sealed class PostgresSources(string connectionString, PostgresLogin log
         if (host.Contains(',', StringComparison.Ordinal)) return;
         text.Remove("Target Session Attributes");
         // By itself a folder is taken as it is, since its name may end like a port.
-        if (host == text.Host && PostgresHostName.IsSocket(host)) return;
+        if (host == text.Host && PostgresHostName.IsSocket(host) && !PostgresHostName.IsSocketFile(host)) return;
         var (name, port) = PostgresHostName.Split(host);
         text.Host = name;
         text.Port = port ?? text.Port;

@@ -6,6 +6,7 @@ using ActorCluster.Tests.Feed;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
+using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit.Abstractions;
@@ -68,6 +69,26 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
             WHERE relnamespace = CAST('{_schema}' AS regnamespace) AND relkind = 'r' AND relreplident <> 'f'
                 AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = t.oid AND indisprimary)
             """));
+    }
+
+    [Fact]
+    public async Task Findings_that_a_publication_keeps_from_being_stored_are_logged_and_a_replica_identity_lets_them_in()
+    {
+        await StorePreparation.RunAsync(server.Store(_schema), ClusterSchema.All, Assert.Fail);
+        server.Execute($"ALTER TABLE {_schema}.ac_finding REPLICA IDENTITY DEFAULT; CREATE PUBLICATION findings FOR TABLE {_schema}.ac_finding");
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.AddHocon($"{JournalSetup.Journal}.replay-filter.mode = warn", HoconAddMode.Prepend),
+            Times = times => times with { ExaminedEvery = TimeSpan.FromMilliseconds(100) },
+        };
+        net.Start("ann", $"{server.ConnectionString};Search Path={_schema}");
+        await net.NotedAsync("does not have a replica identity");
+
+        server.Execute($"DELETE FROM {_schema}.ac_migration WHERE feature = 'findings' AND number = 2");
+        await StorePreparation.RunAsync(server.Store(_schema), ClusterSchema.All, waits: _ => { });
+
+        await TestCluster.UntilAsync(
+            "the warning is stored", () => server.Execute($"SELECT count(*) FROM {_schema}.ac_finding WHERE said LIKE '%replay-filter%'") is 1L);
     }
 
     [Theory]

@@ -20,6 +20,7 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
 
     [Theory]
     [InlineData("Host={socket};Port={port};{login}")]
+    [InlineData("Host={socket}/.s.PGSQL.{port};{login}")]
     [InlineData("Host={abstract};Port={port};{login}")]
     [InlineData("Host={files}/absent:{port},{socket}:{port};Tcp Keepalive Time=30;{login}")]
     [InlineData("postgres://{user}@{encoded}:{port}/postgres")]
@@ -73,7 +74,7 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
 
     [Theory]
     [InlineData("postgres://{user}@127.0.0.1:{port}/postgres?sslrootcert=system", "certificate")]
-    [InlineData("postgres:Host={files}/absent;{login}", "absent/.s.PGSQL.5432: ")]
+    [InlineData("postgres:Host={files}/absent;{login}", "absent/.s.PGSQL.5432: there is no such socket")]
     [InlineData("postgres:" + Certified + ";SSL Certificate={files}/client.crt;SSL Key={files}/locked.key;SSL Password=only-for-tests", "cannot be read: ")]
     [InlineData("postgres:{tcp};Username=filed;Passfile={files}/absent", "absent")]
     public async Task A_way_that_fails_gets_one_line_with_the_inner_error_and_no_password(string way, string cause)

@@ -1,8 +1,13 @@
 using ActorCluster.Backups;
 using ActorCluster.Hosting;
+using ActorCluster.Membership;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
+using Akka.Actor;
+using Akka.Actor.Setup;
+using Akka.Hosting;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Storage;
@@ -48,6 +53,24 @@ public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelp
         connection.Open();
 
         Assert.Equal(_name, server.Execute($"SELECT usename FROM pg_stat_activity WHERE pid = {connection.ProcessID}"));
+    }
+
+    [Fact]
+    public async Task Leases_without_a_node_get_the_token_even_if_it_takes_longer_than_a_connection_may()
+    {
+        server.Execute($"CREATE ROLE {_name} LOGIN PASSWORD 'T0ken-1'");
+        var akka = new AkkaConfigurationBuilder(new ServiceCollection(), "plain").WithStorePassword(async cancel =>
+        {
+            await Task.Delay(TimeSpan.FromSeconds(SessionKind.LeaseLock.ConnectSeconds + 0.2), cancel);
+            return "T0ken-1";
+        });
+        var settings = BootstrapSetup.Create().WithConfig($"actorcluster.store.postgres = \"{server.ConnectionString};Username={_name}\"");
+        using var system = ActorSystem.Create("plain", ActorSystemSetup.Create([settings, .. akka.Setups]));
+        var store = StandaloneOptions.StoreOf(system);
+
+        await using var session = await TestCluster.UntilAsync<StoreSession>("a session opens", () => store.OpenAsync(SessionKind.LeaseLock), _ => true);
+
+        Assert.Equal(_name, await session.AskAsync("SELECT current_user"));
     }
 
     private async ValueTask<string> TokenAsync(CancellationToken cancel)

@@ -96,6 +96,32 @@ public sealed class SwitchoverTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_node_leaves_a_server_that_turns_read_only_and_keeps_its_connections()
+    {
+        using var first = new PostgresServer();
+        using var name = new TcpRelay(first.Port);
+        await using var net = new TestNet(output);
+        var ann = net.Start("ann", $"{first.ConnectionString};Port={name.Port}");
+        await ann.ServesWithAsync();
+        await ann.Rooms.JoinAsync("raku", "eve");
+        await ann.Rooms.HistoryAsync("raku");
+
+        first.Execute("ALTER SYSTEM SET default_transaction_read_only = on");
+        first.Execute("SELECT pg_reload_conf()");
+        await net.NotedAsync("The database takes no writes");
+        using var second = first.Standby();
+        second.Promote();
+        second.Execute("ALTER SYSTEM RESET default_transaction_read_only");
+        second.Execute("SELECT pg_reload_conf()");
+        name.Target = At(second);
+
+        var once = Guid.NewGuid();
+        await TestNet.AnswerAsync(() => ann.Rooms.JoinAsync("perl", "eve"));
+        Assert.Equal(2, (await TestNet.AnswerAsync(() => ann.Rooms.SayAsync("raku", "eve", "hello", once))).Seq);
+        Assert.Equal(["perl", "raku"], (await ann.Rooms.ListAsync()).Select(room => room.Room));
+    }
+
+    [Fact]
     public async Task Only_the_tool_reads_a_standby_and_even_it_cannot_ask_for_the_writers_there()
     {
         using var primary = new PostgresServer();
