@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Holds this build to what released ones promised, and ends with "N passed, N failed". Needs the .NET 10 SDK and PostgreSQL's programs.
+# Holds this build to what released ones promised, and ends with "N passed, N failed". Needs the .NET 10 SDK, PostgreSQL's programs and Node.js.
 # ./run.sh --beside: instead builds each release from the repository's history, and runs it in one cluster with this build.
 set -u
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
@@ -30,28 +30,30 @@ run() {
 if [ "${1:-}" = --beside ]; then
   for release in releases/*; do
     checkout=$(./build-release.sh "$(basename "$release")") &&
-      dotnet "Programs/$out/Promise.Programs.dll" beside "$here/.." "$checkout" "$release/corrected.json" || exit 1
+      dotnet "Programs/$out/Promise.Programs.dll" beside "$here/.." "$checkout" "$release" || exit 1
   done
   exit 0
 fi
 
-# Two at a time: most of them wait most of the time.
+# Side by side: each of them waits much of the time.
+run databases "$here/.." releases/* >"$log/databases" 2>&1 &
 {
   run stores stores "$sample" "$(dirname -- "$tool")/former/ActorCluster.Cli.dll" "$successor"
   run readme-server "$here/Server/$out/Promise.Server.dll"
-  for release in releases/*; do run surface "$here/.." "$release"; done
   run api api "Programs/$out" "Server/$out"
-} >"$log/beside" 2>&1 &
+} >"$log/stores" 2>&1 &
+{
+  run surface "$here/.." releases/*
+  for release in stores/*/; do run tool "$tool" "$release"; done
+} >"$log/surface" 2>&1 &
 {
   run faults
-  for release in stores/*/; do run tool "$tool" "$release"; done
-  for release in releases/*; do run databases "$here/.." "$release"; done
   run entities
   run own-store
   run chat "$sample"
-} 2>&1 | tee "$log/first"
+} >"$log/programs" 2>&1
 wait
-cat "$log/beside"
+cat "$log"/*
 
 passed=$(cat "$log"/* | grep -c '^ok ')
 failed=$(cat "$log"/* | grep -c '^FAILED ')

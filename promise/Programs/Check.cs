@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 
 namespace Promise;
@@ -7,29 +8,35 @@ namespace Promise;
 /// <param name="Run">Throws if it is broken.</param>
 internal sealed record Check(string Sentence, Func<Task> Run)
 {
-    /// <summary>Runs checks one after the other, prints a line for each and one for all.</summary>
+    /// <summary>Runs checks, and prints a line for each and one for all.</summary>
+    /// <param name="program">Its name, for the output.</param>
+    /// <param name="checks">They begin in this order.</param>
+    /// <param name="atOnce">More than 1 only for checks that share no files.</param>
     /// <returns>0 if all hold, else 1.</returns>
-    public static async Task<int> RunAsync(string program, IEnumerable<Check> checks)
+    public static async Task<int> RunAsync(string program, IEnumerable<Check> checks, int atOnce = 1)
     {
-        var (passed, failed) = (0, 0);
-        foreach (var check in checks)
+        var passed = 0;
+        var failed = 0;
+        await Parallel.ForEachAsync(checks, new ParallelOptions { MaxDegreeOfParallelism = atOnce }, async (check, _) =>
         {
+            var started = Stopwatch.GetTimestamp();
             try
             {
                 await check.Run();
-                passed++;
-                Console.WriteLine($"ok      {program}: {check.Sentence}");
+                Interlocked.Increment(ref passed);
+                var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
+                Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"ok      {program}: {check.Sentence} ({seconds:0} s)"));
             }
             catch (Exception e)
             {
-                failed++;
+                Interlocked.Increment(ref failed);
                 Console.WriteLine($"FAILED  {program}: {check.Sentence}\n{(e is BrokenPromiseException ? e.Message : e)}");
             }
-        }
+        });
         Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{program}: {passed} passed, {failed} failed"));
         return failed == 0 ? 0 : 1;
     }
 }
 
-/// <summary>An answer is another than the released build's.</summary>
+/// <summary>An answer differs from the released build's.</summary>
 internal sealed class BrokenPromiseException(string message) : Exception(message);

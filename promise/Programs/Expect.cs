@@ -6,7 +6,7 @@ namespace Promise;
 /// <summary>What a program expects of the answers it gets.</summary>
 internal static class Expect
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private const int ShownMax = 20;
 
     public static void Equal<T>(T expected, T actual, [CallerArgumentExpression(nameof(actual))] string what = "")
     {
@@ -19,6 +19,15 @@ internal static class Expect
     public static void True(bool holds, [CallerArgumentExpression(nameof(holds))] string what = "")
     {
         if (!holds) throw new BrokenPromiseException($"{what}\n  does not hold any more");
+    }
+
+    /// <summary>Each recorded line is among today's; there may be more.</summary>
+    public static void Contains(IEnumerable<string> today, IEnumerable<string> recorded)
+    {
+        var lost = recorded.Except(today).ToList();
+        if (lost.Count == 0) return;
+        var shown = string.Concat(lost.Take(ShownMax).Select(line => $"\n  {line}"));
+        throw new BrokenPromiseException($"{lost.Count} are gone:{shown}{(lost.Count > ShownMax ? "\n  ..." : "")}");
     }
 
     public static async Task<T> ThrowsAsync<T>(Func<Task> call, [CallerArgumentExpression(nameof(call))] string what = "")
@@ -36,9 +45,9 @@ internal static class Expect
     }
 
     /// <summary>Looks until it is so.</summary>
-    public static async Task UntilAsync(string expected, Func<Task<bool>> holds)
+    public static async Task UntilAsync(string expected, Func<Task<bool>> holds, int seconds = 30)
     {
         for (var started = Stopwatch.GetTimestamp(); !await holds(); await Task.Delay(20))
-            if (Stopwatch.GetElapsedTime(started) > Patience) throw new BrokenPromiseException($"Within {Patience}: {expected}.");
+            if (Stopwatch.GetElapsedTime(started).TotalSeconds > seconds) throw new BrokenPromiseException($"Within {seconds} s: {expected}.");
     }
 }

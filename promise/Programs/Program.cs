@@ -9,6 +9,7 @@ using Promise.Tool;
 
 // One program a run; each checks its own answers.
 using var scratch = new Scratch();
+using var postgres = new SharedPostgres();
 switch (args)
 {
     case ["entities"]:
@@ -22,20 +23,22 @@ switch (args)
     case ["chat", var sample]:
         return await Check.RunAsync(args[0], Chatting.Checks(sample, scratch.Folder));
     case ["stores", var stores, var sample, var tool, var successor]:
-        return await Check.RunAsync(args[0], ReleasedStores.Checks(stores, sample, tool, successor, scratch.Folder));
+        return await Check.RunAsync(args[0], ReleasedStores.Checks(stores, sample, tool, successor, scratch.Folder), atOnce: 2);
     case ["tool", var tool, var store]:
         return await Check.RunAsync(args[0], Verbs.Checks(tool, store, scratch.Folder));
     case ["api", var lists, .. var builds]:
         return await Check.RunAsync(args[0], ReleasedApi.Checks(lists, builds));
-    case ["databases", var checkout, var release]:
-        return await Check.RunAsync(args[0], new ReleasedDatabases(new Build(checkout), release, scratch.Folder).Checks());
-    case ["surface", var checkout, var release]:
-        return await Check.RunAsync(args[0], new Surface(new Build(checkout), release, scratch.Folder).Checks());
-    case ["beside", var checkout, var released, var corrected]:
-        return await Check.RunAsync(args[0], new Beside(new Build(checkout), new Build(released), corrected, scratch.Folder).Checks());
+    case ["databases", var checkout, .. var releases]:
+        var databases = new ReleasedDatabases(new Build(checkout), scratch.Folder);
+        return await Check.RunAsync(args[0], releases.SelectMany(release => databases.Checks(new Release(release))), atOnce: 3);
+    case ["surface", var checkout, .. var releases]:
+        var surface = new Surface(new Build(checkout), scratch.Folder);
+        return await Check.RunAsync(args[0], releases.SelectMany(release => surface.Checks(new Release(release))));
+    case ["beside", var checkout, var released, var release]:
+        return await Check.RunAsync(args[0], new Beside(new Build(checkout), new Build(released), new Release(release), scratch.Folder).Checks());
     case ["record", var checkout, var release]:
-        await new Surface(new Build(checkout), release, scratch.Folder).WriteAsync();
-        await new ReleasedDatabases(new Build(checkout), release, scratch.Folder).WriteAsync();
+        await new Surface(new Build(checkout), scratch.Folder).WriteAsync(new Release(release));
+        await new DatabaseRecorder(new Build(checkout), new Release(release), scratch.Folder).WriteAsync();
         return 0;
     case ["write-api", var into, .. var assemblies]:
         foreach (var assembly in assemblies) ReleasedApi.Write(assembly, into);

@@ -3,8 +3,6 @@ namespace Promise.Api;
 /// <summary>The members of released packages, as <c>api/COMMIT/PACKAGE.txt</c> lists them.</summary>
 internal static class ReleasedApi
 {
-    private const int ShownMax = 20;
-
     /// <summary>One for each list.</summary>
     /// <param name="lists">A folder for each release.</param>
     /// <param name="builds">Folders of today's assemblies.</param>
@@ -14,9 +12,8 @@ internal static class ReleasedApi
         select new Check($"{package} has all that it had in {Path.GetFileName(Path.GetDirectoryName(list))}", () =>
         {
             var today = PublicMembers.Of(builds.Select(b => Path.Combine(b, $"{package}.dll")).First(File.Exists));
-            var lost = File.ReadLines(list).Where(line => !today.Contains(line)).ToList();
-            return lost.Count == 0 ? Task.CompletedTask
-                : throw new BrokenPromiseException($"{lost.Count} are gone:\n{string.Join('\n', lost.Take(ShownMax).Select(l => $"  {l}"))}{(lost.Count > ShownMax ? "\n  ..." : "")}");
+            Expect.Contains(today, File.ReadLines(list));
+            return Task.CompletedTask;
         });
 
     public static void Write(string assembly, string into)

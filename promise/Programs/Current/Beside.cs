@@ -1,19 +1,16 @@
-using ActorCluster.Tests.Shared;
+using Promise.Servers;
 
 namespace Promise.Current;
 
 /// <summary>A released server and this build in one cluster, as during a rolling update and its way back.</summary>
-internal sealed class Beside(Build build, Build released, string corrected, string folder)
+internal sealed class Beside(Build build, Build released, Release release, string folder)
 {
     public IEnumerable<Check> Checks() =>
     [
-        new("On SQLite the released node works beside a new one, and starts again on the migrated file", () =>
+        new($"On SQLite a node of {release.Name} works beside a new one, and starts again on the migrated file", () =>
             RunAsync("sqlite", $"sqlite:{folder}/cluster.db")),
-        new("On PostgreSQL too", async () =>
-        {
-            using var server = new PostgresServer();
-            await RunAsync("postgres", $"postgres:{server.ConnectionString}");
-        }),
+        new($"On PostgreSQL a node of {release.Name} does the same", async () =>
+            await RunAsync("postgres", $"postgres:{await SharedPostgres.NewDatabaseAsync()}")),
     ];
 
     private static async Task SayAsync(Uri node, long expected)
@@ -37,15 +34,27 @@ internal sealed class Beside(Build build, Build released, string corrected, stri
 
         await using var current = await build.StartAsync("new", data, store);
         await SayAsync(current.Address, 3);
-        await EveryFeature.UseAsync(old.Address);
+        await FeaturesOf020.UseAsync(old.Address);
         await Expect.UntilAsync("the released node's cache knows of the first admin", async () =>
             !$"{await Web.JsonAsync(old.Address, "GET /account/me")}".Contains("\"code\"", StringComparison.Ordinal));
-        var ofOld = await EveryFeature.ReadAsync(old.Address);
+        var ofOld = await FeaturesOf020.ReadAsync(old.Address);
         ofOld["job"]!.AsObject().Remove("node"); // The node that answers.
-        // The release counted a user's own messages as unread.
-        foreach (var own in ofOld["ann: 'cmd':'rooms'"]!["rooms"]!.AsArray().Where(own => $"{own!["room"]}".StartsWith("room", StringComparison.Ordinal)))
-            own!["unread"] = 0;
-        Recorded.ExpectIn(await EveryFeature.ReadAsync(current.Address), Recorded.Corrected(ofOld, corrected));
+        if (release.Is020)
+        {
+            // 0.2.0 counted a user's own messages as unread.
+            var rooms = ofOld["ann: 'cmd':'rooms'"]!["rooms"]!.AsArray();
+            foreach (var own in rooms.Where(own => $"{own!["room"]}".StartsWith("room", StringComparison.Ordinal))) own!["unread"] = 0;
+        }
+
+        Recorded.ExpectIn(await FeaturesOf020.ReadAsync(current.Address), Recorded.Corrected(ofOld, release.At("corrected.json")));
+        if (!release.Is020)
+        {
+            // Written through the new node, into rooms of both.
+            var issued = await FeaturesOf021.UseAsync(current.Address);
+            Recorded.ExpectIn(await FeaturesOf021.ReadAsync(current.Address), await FeaturesOf021.ReadAsync(old.Address));
+            await FeaturesOf021.ExpectAcceptedAsync(old, issued);
+        }
+
         Expect.Equal("wilma", await UserAsync(current.Address, cookie));
         Expect.Equal("wilma", await UserAsync(old.Address, await Web.CookieAsync(current.Address, "sign-in", "wilma")));
 

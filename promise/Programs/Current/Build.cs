@@ -1,44 +1,60 @@
 using System.Diagnostics;
-using System.Globalization;
+using System.Text.Json.Nodes;
 using Promise.Servers;
 
 namespace Promise.Current;
 
-/// <summary>The sample server and the tool of one checkout, built in Release.</summary>
+/// <summary>The sample server, the tool and the application of one checkout, built in Release.</summary>
 /// <param name="Root">The checkout.</param>
 internal sealed record Build(string Root)
 {
     public const string Secret = "the secret of the recorded databases";
 
+    public JsonObject OpenApi => Recorded.Read(Path.Combine(Root, "src/Cluster.Gateway/Api/openapi.json"));
+
     private string Sample => Path.Combine(Root, "src/Cluster.Sample/bin/Release/net10.0/Cluster.Sample.dll");
 
     private string Tool => Path.Combine(Root, "src/Cluster.Cli/bin/Release/net10.0/actorcluster.dll");
 
-    /// <summary>Starts a node and waits until it is ready.</summary>
+    private string Application => Path.Combine(Root, "promise/Application/bin/Release/net10.0/Promise.Application.dll");
+
+    /// <summary>Starts a node of the sample and waits until it is ready.</summary>
     /// <param name="name">Of the node.</param>
     /// <param name="folder">Takes its data and its log.</param>
     /// <param name="store">As the tool takes it: <c>sqlite:FILE</c> or <c>postgres:CONNECTION</c>.</param>
     /// <param name="settings">Come before the others, which override them.</param>
-    public Task<ServerProcess> StartAsync(string name, string folder, string store, params IEnumerable<string> settings)
-    {
-        var place = store.Split(':', 2);
-        var port = ServerProcess.FreePort();
-        return ServerProcess.StartAsync(Sample, Path.Combine(Directory.CreateDirectory(folder).FullName, $"{name}.log"), port,
-        [
-            .. settings, $"--Cluster:Node:Name={name}", $"--Cluster:Data={folder}", $"--Cluster:Store:{place[0]}={place[1]}", $"--Cluster:Secret={Secret}",
-            string.Create(CultureInfo.InvariantCulture, $"--Cluster:Node:Clients=http://127.0.0.1:{port}"),
-            "--Cluster:Retention:JournalAge=0", // Recorded databases are kept for longer than any retention.
-        ]);
-    }
+    public Task<ServerProcess> StartAsync(string name, string folder, string store, params IEnumerable<string> settings) =>
+        LaunchAsync(Sample, name, folder, store, settings);
+
+    /// <summary>Starts <c>promise/Application</c>, which cannot share a cluster with the sample, and waits until it is ready.</summary>
+    public Task<ServerProcess> StartApplicationAsync(string folder, string store) => LaunchAsync(Application, "application", folder, store, []);
 
     /// <summary>Runs the tool, which must succeed, and returns its output.</summary>
-    public async Task<string> ToolAsync(params IEnumerable<string> arguments)
+    public Task<string> ToolAsync(params IEnumerable<string> arguments) => RunAsync("dotnet", [Tool, .. arguments]);
+
+    /// <summary>What pages can use of the browser SDK, one line each.</summary>
+    public async Task<string[]> BrowserSdkAsync() =>
+        (await RunAsync("node", [Path.Combine(AppContext.BaseDirectory, "browser-sdk.mjs"), Path.Combine(Root, "src/Cluster.Gateway/wwwroot")]))
+        .Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+    private static async Task<string> RunAsync(string program, string[] arguments)
     {
-        using var process = Process.Start(
-            new ProcessStartInfo("dotnet", [Tool, .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
         var said = string.Concat(await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync()));
         await process.WaitForExitAsync();
-        Expect.Equal(0, process.ExitCode, $"actorcluster {arguments.First()}, which says\n{said}\nand whose exit code");
+        Expect.Equal(0, process.ExitCode, $"{Path.GetFileName(arguments[0])} {arguments[1]}, which says\n{said}\nand whose exit code");
         return said;
+    }
+
+    private static Task<ServerProcess> LaunchAsync(string program, string name, string folder, string store, IEnumerable<string> settings)
+    {
+        var place = store.Split(':', 2);
+        var url = ReservedPorts.NewUrl();
+        return ServerProcess.StartAsync(program, Path.Combine(Directory.CreateDirectory(folder).FullName, $"{name}.log"), url,
+        [
+            .. settings, $"--Cluster:Node:Name={name}", $"--Cluster:Node:Clients={url}", $"--Cluster:Data={folder}",
+            $"--Cluster:Store:{place[0]}={place[1]}", $"--Cluster:Secret={Secret}",
+            "--Cluster:Retention:JournalAge=0", // Recorded databases are kept for longer than any retention.
+        ]);
     }
 }

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 
 namespace Promise.Current;
 
-/// <summary>Uses every feature of the sample server that stores something, and reads all of it back.</summary>
-internal static class EveryFeature
+/// <summary>Uses every feature of the 0.2.0 sample server that stores something, and reads all of it back.</summary>
+internal static class FeaturesOf020
 {
     private const string Lobby = "'room':'lobby'";
     private const string Busy = "'room':'会議 busy'";
@@ -72,14 +72,11 @@ internal static class EveryFeature
 
     public static async Task UseAsync(Uri node)
     {
-        await RunAsync(node, s_script);
+        await RawUser.RunAsync(node, s_script);
         using var ann = await RawUser.ConnectAsync(node, "ann");
         var content = new byte[300_000]; // Two pieces.
         content.AsSpan(262_000, 300).Fill(7);
-        var address = await ann.DoAsync($"'cmd':'attach',{Lobby},'name':'plan.bin','bytes':{content.Length}");
-        using var body = new ByteArrayContent(content);
-        using var stored = await Web.Http.PostAsync(new Uri(node, (string)address["url"]!), body);
-        var file = JsonNode.Parse(await stored.Content.ReadAsStringAsync())!["id"];
+        var file = await ann.UploadAsync(node, Lobby, content);
         await ann.DoAsync($"'cmd':'say',{Lobby},'text':'the plan','files':['{file}']");
 
         await Web.CookieAsync(node, "register", "Nora");
@@ -92,7 +89,7 @@ internal static class EveryFeature
     /// <summary>Reads everything that <see cref="UseAsync"/> has stored. Changes no room.</summary>
     public static async Task<JsonObject> ReadAsync(Uri node)
     {
-        var answers = await RunAsync(node, s_questions);
+        var answers = await RawUser.RunAsync(node, s_questions);
         using var ann = await RawUser.ConnectAsync(node, "ann");
         var message = await ann.DoAsync($"'cmd':'history',{Lobby},'before':999,'limit':1");
         var address = await ann.DoAsync($"'cmd':'file',{Lobby},'file':'{message["items"]![0]!["files"]![0]!["id"]}'");
@@ -109,18 +106,4 @@ internal static class EveryFeature
     }
 
     private static Task<JsonNode> JobAsync(Uri node) => Web.JsonAsync(node, $"GET /cluster/api/jobs?user=operator&id={Job}");
-
-    private static async Task<JsonObject> RunAsync(Uri node, (string User, string Command)[] script)
-    {
-        var users = new Dictionary<string, RawUser>();
-        var answers = new JsonObject();
-        foreach (var (name, command) in script)
-        {
-            if (!users.TryGetValue(name, out var user)) users[name] = user = await RawUser.ConnectAsync(node, name);
-            answers[$"{name}: {command}"] = await user.AskAsync(command);
-        }
-
-        foreach (var user in users.Values) user.Dispose();
-        return answers;
-    }
 }

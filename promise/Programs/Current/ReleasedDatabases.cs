@@ -1,96 +1,64 @@
 using System.Formats.Tar;
 using System.IO.Compression;
-using ActorCluster.Tests.Shared;
-using Promise.Stores;
 
 namespace Promise.Current;
 
 /// <summary>Databases and backups that a release wrote with every feature in use, and what it answered on them.</summary>
-/// <param name="build">Writes them, or has to open them.</param>
-/// <param name="release">The folder of the release.</param>
+/// <param name="build">Has to open them.</param>
 /// <param name="folder">Where copies go.</param>
-internal sealed class ReleasedDatabases(Build build, string release, string folder)
+internal sealed class ReleasedDatabases(Build build, string folder)
 {
-    public IEnumerable<Check> Checks() =>
+    public IEnumerable<Check> Checks(Release release) =>
     [
-        new($"The SQLite file of {Path.GetFileName(release)} opens whole", OpenSqliteAsync),
-        new($"The PostgreSQL dump of {Path.GetFileName(release)} opens whole", OpenPostgresAsync),
-        new($"The SQLite backup of {Path.GetFileName(release)} is restored whole into PostgreSQL", () => RestoreAsync("sqlite")),
-        new($"The PostgreSQL backup of {Path.GetFileName(release)} is restored whole", () => RestoreAsync("postgres")),
+        new($"The SQLite file of {release.Name} opens whole", () => OpenAsync(release, "sqlite")),
+        new($"The PostgreSQL dump of {release.Name} opens whole", () => OpenAsync(release, "postgres")),
+        new($"The SQLite backup of {release.Name} is restored whole into PostgreSQL", () => RestoreAsync(release, "sqlite")),
+        new($"The PostgreSQL backup of {release.Name} is restored whole", () => RestoreAsync(release, "postgres")),
     ];
 
-    public async Task WriteAsync()
+    private string NewFolder() => Directory.CreateDirectory(Path.Combine(folder, Path.GetRandomFileName())).FullName;
+
+    private async Task OpenAsync(Release release, string kind)
     {
-        var file = Path.Combine(folder, "sqlite", "cluster.db");
-        await WriteAsync("sqlite", $"sqlite:{file}");
-        SqliteFile.Execute(file, "PRAGMA wal_checkpoint(TRUNCATE)");
-        SqliteFile.Pack(file, At("sqlite.db.gz"));
-        using var server = new PostgresServer();
-        await WriteAsync("postgres", $"postgres:{server.ConnectionString}");
-        await PostgresDump.WriteAsync(server, At("postgres.sql.gz"));
+        var data = NewFolder();
+        var database = await Database.NewAsync(kind, data);
+        await database.UnpackAsync(release);
+        await CompareAsync(release, kind, database, data);
+        if (release.Is020) return;
+        var answers = await new DatabaseAnswers(build, database, data).OfApplicationAsync(release.Read($"{kind}.issued.json"), release);
+        Recorded.ExpectIn(answers, release.Read($"{kind}.application.json"));
     }
 
-    private string At(string name) => Path.Combine(release, name);
-
-    private async Task WriteAsync(string kind, string store)
+    private async Task RestoreAsync(Release release, string kind)
     {
-        var data = Path.Combine(folder, kind);
-        await using (var first = await build.StartAsync(
-            "node1", data, store, "--Cluster:Schedules:news:Job=announce", "--Cluster:Schedules:news:Cron=0 0 0 1 1 ? 2099"))
-        {
-            await using var second = await build.StartAsync("node2", data, store);
-            await EveryFeature.UseAsync(first.Address);
-            await second.KillAsync();
-            await first.StopAsync();
-        }
-
-        await using (var node = await build.StartAsync("node1", data, store))
-        {
-            Recorded.Write(At($"{kind}.answers.json.gz"), await EveryFeature.ReadAsync(node.Address));
-            await node.StopAsync();
-        }
-
-        await build.ToolAsync("backup", Path.Combine(data, "backups"), "--store", store);
-        await using var archive = new GZipStream(File.Create(At($"{kind}.backup.tar.gz")), CompressionLevel.SmallestSize);
-        await TarFile.CreateFromDirectoryAsync(Directory.GetDirectories(Path.Combine(data, "backups")).Single(), archive, includeBaseDirectory: false);
-    }
-
-    private Task OpenSqliteAsync()
-    {
-        var file = Path.Combine(Directory.CreateDirectory(folder).FullName, "cluster.db");
-        SqliteFile.Unpack(At("sqlite.db.gz"), file);
-        return OpenAsync("sqlite", $"sqlite:{file}");
-    }
-
-    private async Task OpenPostgresAsync()
-    {
-        using var server = new PostgresServer();
-        await PostgresDump.RestoreAsync(server, At("postgres.sql.gz"));
-        await OpenAsync("postgres", $"postgres:{server.ConnectionString}");
-    }
-
-    private async Task RestoreAsync(string kind)
-    {
-        var backup = Directory.CreateDirectory(Path.Combine(folder, $"{kind}-backup")).FullName;
-        await using (var archive = new GZipStream(File.OpenRead(At($"{kind}.backup.tar.gz")), CompressionMode.Decompress))
+        var backup = NewFolder();
+        await using (var archive = new GZipStream(File.OpenRead(release.At($"{kind}.backup.tar.gz")), CompressionMode.Decompress))
             await TarFile.ExtractToDirectoryAsync(archive, backup, overwriteFiles: false);
-        using var server = new PostgresServer();
-        await build.ToolAsync("restore", backup, "--store", $"postgres:{server.ConnectionString}");
-        await OpenAsync(kind, $"postgres:{server.ConnectionString}");
+        var data = NewFolder();
+        var database = await Database.NewAsync("postgres", data);
+        await build.ToolAsync("restore", backup, "--store", database.Store);
+        await CompareAsync(release, kind, database, data);
     }
 
-    private async Task OpenAsync(string kind, string store)
+    /// <param name="release">Wrote the database.</param>
+    /// <param name="kind">The kind of database that it wrote.</param>
+    /// <param name="database">The copy.</param>
+    /// <param name="data">For the node's data.</param>
+    private async Task CompareAsync(Release release, string kind, Database database, string data)
     {
-        await using var node = await build.StartAsync("node1", Path.Combine(folder, Path.GetRandomFileName()), store);
-        var recorded = Recorded.Corrected(Recorded.Read(At($"{kind}.answers.json.gz")), At("corrected.json"));
-        Recorded.ExpectIn(await EveryFeature.ReadAsync(node.Address), recorded);
-        using (var ann = await RawUser.ConnectAsync(node.Address, "ann"))
+        var issued = release.Is020 ? null : release.Read($"{kind}.issued.json");
+        var answers = await new DatabaseAnswers(build, database, data).OfSampleAsync(issued, async node =>
         {
-            var found = await ann.DoAsync("'cmd':'search','text':'ＮＥＥＤ édit','limit':20");
-            Expect.Equal("edited needle", string.Join(", ", found["found"]!.AsArray().Select(hit => hit!["item"]!["text"])));
-            Expect.Equal(1_102, (long)(await ann.DoAsync("'cmd':'say','room':'会議 busy','text':'the next one'"))["seq"]!);
-        }
+            using (var ann = await RawUser.ConnectAsync(node.Address, "ann"))
+            {
+                var found = await ann.DoAsync("'cmd':'search','text':'ＮＥＥＤ édit','limit':20");
+                Expect.Equal("edited needle", string.Join(", ", found["found"]!.AsArray().Select(hit => hit!["item"]!["text"])));
+                Expect.Equal(1_102, (long)(await ann.DoAsync("'cmd':'say','room':'会議 busy','text':'the next one'"))["seq"]!);
+            }
 
-        await build.ToolAsync("check", "--store", store);
+            await build.ToolAsync("check", "--store", database.Store);
+            if (!release.Is020) await node.StopAsync(); // The application would wait for a killed node.
+        });
+        Recorded.ExpectIn(answers, Recorded.Corrected(release.Read($"{kind}.answers.json.gz"), release.At("corrected.json")));
     }
 }

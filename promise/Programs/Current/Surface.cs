@@ -1,25 +1,32 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Promise.Servers;
 
 namespace Promise.Current;
 
-/// <summary>What operators have in scripts and files: the sample's routes and settings, and the tool's verbs.</summary>
+/// <summary>What operators and programs rely on: the sample's routes and settings, the OpenAPI document, and the tool's verbs.</summary>
 /// <param name="build">Is recorded, or has to offer what was recorded.</param>
-/// <param name="release">The folder of the release.</param>
-/// <param name="folder">For a node's data.</param>
-internal sealed partial class Surface(Build build, string release, string folder)
+/// <param name="folder">For the data of nodes.</param>
+internal sealed partial class Surface(Build build, string folder)
 {
+    private const string OpenApiRoute = "GET /api/chat/openapi.json";
+
     private static readonly string[] s_routes =
     [
         "GET /", "GET /ws", "GET /ws/files/none", "POST /ws/files/none", "OPTIONS /ws/files/none", "GET /health/live", "GET /health/ready",
         "GET /CAMServer/healthcheck", "HEAD /CAMServer/healthcheck", "GET /cluster/status", "GET /cluster/api/id", "GET /account/me", "GET /account/oidc",
-        "POST /account/sign-in", "POST /account/register", "POST /account/sign-out",
+        "POST /account/sign-in", "POST /account/register", "POST /account/sign-out", "GET /ws/guest", "GET /metrics", OpenApiRoute,
+        .. "centre.css centre-table.js centre-actions.js centre-usage.js look.css language.js centre-de.json centre-fr.json centre-ja.json"
+            .Split(' ').Select(file => $"GET /cluster/{file}"),
         .. from route in (string[])
            [
                "GET /cluster", "GET /cluster/centre.js", "POST /account/users", "POST /cluster/nodes/none/drain", "DELETE /cluster/nodes/none/drain",
-               "POST /cluster/singletons/none/switch",
-               .. "nodes rooms conferences jobs events settings audit overview bundle".Split(' ').Select(view => $"GET /cluster/api/{view}"),
-               .. "drain undrain mode settings switch move submit cancel retry".Split(' ').Select(action => $"POST /cluster/api/{action}"),
+               "POST /cluster/singletons/none/switch", "GET /account/own", "GET /account/users",
+               .. "password display-name end-session".Split(' ').Select(action => $"POST /account/{action}"),
+               .. "reset lock unlock promote demote delete".Split(' ').Select(action => $"POST /account/users/{action}"),
+               .. "nodes rooms conferences jobs events settings audit overview bundle usage history erasures links live export".Split(' ')
+                   .Select(view => $"GET /cluster/api/{view}"),
+               .. "drain undrain mode settings switch move submit cancel retry forget erase".Split(' ').Select(action => $"POST /cluster/api/{action}"),
            ]
            from query in (string[])["", "?user=operator"]
            select route + query,
@@ -32,41 +39,68 @@ internal sealed partial class Surface(Build build, string release, string folder
         "SignIn:Oidc:ClientSecret=none", "SignIn:Oidc:Name=SSO", "SignIn:Oidc:Admin=groups=admins", "SignIn:Proxy:From=192.0.2.1",
         "SignIn:Proxy:Header=X-User", "SignIn:Proxy:Admin=X-Groups=admins", "Cluster:Descriptions:node1=The first", "Cluster:AllowPlaintext=true",
         "Cluster:Controllers:node-controller:Hosts=node1", "Cluster:Controllers:node-controller:Mode=Sticky",
+        "SignIn:Guests=false", "Metrics:Secret=a-secret-for-the-metrics",
     ];
 
-    private string Store => $"sqlite:{Path.Combine(folder, "cluster.db")}";
+    private Task<JsonObject> Verbs => field ??= VerbsAsync();
 
-    public IEnumerable<Check> Checks() =>
-    [
-        new($"The sample takes the settings of {Path.GetFileName(release)}, has their defaults, and answers its routes alike", SampleAsync),
-        new($"The tool has the verbs and flags of {Path.GetFileName(release)}", async () => Recorded.ExpectIn(await VerbsAsync(), Read("verbs"))),
-    ];
-
-    public async Task WriteAsync()
+    public IEnumerable<Check> Checks(Release release)
     {
-        await using var node = await build.StartAsync("node1", folder, Store);
-        var files = Directory.GetFiles(Path.Combine(build.Root, "src/Cluster.Sample/bin/Release/net10.0/wwwroot"))
-            .Select(file => $"GET /{Path.GetFileName(file)}");
-        Recorded.Write(Path.Combine(release, "routes.json"), await RoutesAsync(node.Address, [.. s_routes, .. files.Order(StringComparer.Ordinal)]));
-        Recorded.Write(Path.Combine(release, "settings.json"), await SettingsAsync(node.Address));
-        Recorded.Write(Path.Combine(release, "verbs.json"), await VerbsAsync());
+        yield return new($"The sample has the defaults of {release.Name}, and answers its routes alike", () => DefaultsAsync(release));
+        yield return new($"The sample takes the settings of {release.Name}", () => ConfiguredAsync(release));
+        yield return new($"The tool has the verbs and flags of {release.Name}", async () => Recorded.ExpectIn(await Verbs, release.Read("verbs.json")));
+        if (release.Is020) yield break;
+        yield return new($"The OpenAPI document promises all that it did in {release.Name}", () =>
+        {
+            Expect.Contains(OpenApiFacts.Of(build.OpenApi), OpenApiFacts.Of(release.Read("openapi.json.gz")));
+            return Task.CompletedTask;
+        });
+        yield return new($"The browser SDK has the modules, exports, members and attributes of {release.Name}", async () =>
+            Expect.Contains(await build.BrowserSdkAsync(), File.ReadLines(release.At("browser-sdk.txt"))));
     }
 
-    private JsonObject Read(string name) => Recorded.Read(Path.Combine(release, $"{name}.json"));
-
-    private async Task SampleAsync()
+    public async Task WriteAsync(Release release)
     {
-        var settings = Read("settings");
-        await using (var node = await build.StartAsync("node1", folder, Store))
-        {
-            Recorded.ExpectIn(await SettingsAsync(node.Address), settings);
-            Recorded.ExpectIn(await RoutesAsync(node.Address, Read("routes").Select(route => route.Key)), Read("routes"));
-            await node.StopAsync();
-        }
+        await using var node = await StartAsync();
+        var openApi = await Web.JsonAsync(node.Address, OpenApiRoute);
+        var files = Directory.GetFiles(Path.Combine(build.Root, "src/Cluster.Sample/bin/Release/net10.0/wwwroot"))
+            .Select(file => $"GET /{Path.GetFileName(file)}");
+        Recorded.Write(release.At("settings.json"), await SettingsAsync(node.Address));
+        Recorded.Write(
+            release.At("routes.json"), await RoutesAsync(node.Address, [.. s_routes, .. ApiRoutes(openApi), .. files.Order(StringComparer.Ordinal)]));
+        Recorded.Write(release.At("verbs.json"), await Verbs);
+        Recorded.Write(release.At("openapi.json.gz"), openApi);
+        await File.WriteAllLinesAsync(release.At("browser-sdk.txt"), await build.BrowserSdkAsync());
+    }
 
+    /// <summary>Each operation once, for a room of its own that does not exist.</summary>
+    private static IEnumerable<string> ApiRoutes(JsonNode openApi) => openApi["paths"]!.AsObject()
+        .SelectMany(path => path.Value!.AsObject().Select(operation => $"{operation.Key.ToUpperInvariant()} /api/chat{path.Key}?user=ann"))
+        .Select((route, i) => route.Replace("{kind}/{name}", $"rooms/none{i}", StringComparison.Ordinal)
+            .Replace("{seq}", "1", StringComparison.Ordinal).Replace("{emoji}", "x", StringComparison.Ordinal));
+
+    private Task<ServerProcess> StartAsync(params IEnumerable<string> settings)
+    {
+        var data = Path.Combine(folder, Path.GetRandomFileName());
+        return build.StartAsync("node1", data, $"sqlite:{Path.Combine(data, "cluster.db")}", settings);
+    }
+
+    private async Task DefaultsAsync(Release release)
+    {
+        await using var node = await StartAsync();
+        var routes = release.Read("routes.json");
+        Recorded.ExpectIn(await SettingsAsync(node.Address), release.Read("settings.json"));
+        Recorded.ExpectIn(await RoutesAsync(node.Address, routes.Select(route => route.Key)), routes);
+        Expect.True(JsonNode.DeepEquals(build.OpenApi, await Web.JsonAsync(node.Address, OpenApiRoute)), "The node serves the OpenAPI document");
+        await node.StopAsync();
+    }
+
+    private async Task ConfiguredAsync(Release release)
+    {
+        var settings = release.Read("settings.json");
         string[] all = [.. settings.Select(setting => $"{setting.Key}={setting.Value}"), .. s_otherSettings];
-        await using var configured = await build.StartAsync("node1", folder, Store, all.Select(setting => $"--{setting}"));
-        Recorded.ExpectIn(await SettingsAsync(configured.Address), settings);
+        await using var node = await StartAsync(all.Select(setting => $"--{setting}"));
+        Recorded.ExpectIn(await SettingsAsync(node.Address), settings);
     }
 
     /// <summary>Status and content type of each route, and the members of a JSON answer.</summary>
@@ -75,10 +109,12 @@ internal sealed partial class Surface(Build build, string release, string folder
         var answers = new JsonObject();
         foreach (var route in routes)
         {
-            using var answer = await Web.SendAsync(node, route, route.StartsWith("POST", StringComparison.Ordinal) ? "{}" : null);
+            using var answer = await Web.SendAsync(node, route, route.Split(' ')[0] is "POST" or "PUT" or "PATCH" ? "{}" : null);
             var type = answer.Content.Headers.ContentType?.MediaType;
             var found = answers[route] = new JsonObject { ["status"] = (int)answer.StatusCode, ["type"] = type };
-            if (type != "application/json" || await answer.Content.ReadAsStringAsync() is not { Length: > 0 } text) continue;
+            // The keys of a catalog of texts are English sentences, which may be reworded.
+            if (type is not ("application/json" or "application/problem+json") || route.EndsWith(".json", StringComparison.Ordinal)) continue;
+            if (await answer.Content.ReadAsStringAsync() is not { Length: > 0 } text) continue;
             found["members"] = new JsonObject(JsonNode.Parse(text)!.AsObject().Select(member => KeyValuePair.Create(member.Key, (JsonNode?)true)));
         }
 

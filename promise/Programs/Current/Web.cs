@@ -18,7 +18,7 @@ internal static class Web
         using var request = new HttpRequestMessage(new HttpMethod(parts[0]), new Uri(node, parts[1]));
         if (json is not null) request.Content = new StringContent(json.Replace('\'', '"'), Encoding.UTF8, "application/json");
         if (cookie is not null) request.Headers.Add("Cookie", cookie);
-        return await Http.SendAsync(request);
+        return await Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead); // Some routes are endless streams.
     }
 
     /// <summary>Returns the JSON answer to a request that must succeed.</summary>

@@ -27,7 +27,7 @@ internal static class ReadmeServer
     private static async Task AskAsync(string assembly, string folder)
     {
         await using var server = await ServerProcess.StartAsync(
-            assembly, Path.Combine(folder, "server.log"), ServerProcess.FreePort(),
+            assembly, Path.Combine(folder, "server.log"), ReservedPorts.NewUrl(),
             "--Cluster:Secret", Secret, "--Cluster:Node:Link", "127.0.0.1:0", "--Cluster:Data", folder, "--Cluster:Store:Sqlite", Path.Combine(folder, "cluster.db"));
         using var http = new HttpClient { BaseAddress = server.Address };
         Expect.Equal("5", await PostAsync("/count/5"));

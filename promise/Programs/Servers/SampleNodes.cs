@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Security.Cryptography;
 using ActorCluster.Client;
 
@@ -11,7 +10,8 @@ namespace Promise.Servers;
 internal sealed class SampleNodes(string assembly, string folder, (string Key, string Value) store) : IAsyncDisposable
 {
     private readonly string _secret = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32));
-    private readonly SortedDictionary<string, int> _ports = new(StringComparer.Ordinal) { ["node1"] = ServerProcess.FreePort(), ["node2"] = ServerProcess.FreePort() };
+    private readonly SortedDictionary<string, string> _urls =
+        new(StringComparer.Ordinal) { ["node1"] = ReservedPorts.NewUrl(), ["node2"] = ReservedPorts.NewUrl() };
     private readonly List<ServerProcess> _started = [];
 
     /// <summary>Starts node1 or node2, which keep their addresses over all starts.</summary>
@@ -19,8 +19,8 @@ internal sealed class SampleNodes(string assembly, string folder, (string Key, s
     {
         Directory.CreateDirectory(folder);
         var node = await ServerProcess.StartAsync(
-            assembly, Path.Combine(folder, $"{name}.log"), _ports[name], "--Cluster:Node:Name", name, "--Cluster:Node:Clients", AddressOf(name).GetLeftPart(UriPartial.Authority),
-            "--Cluster:Hosts", string.Join(',', _ports.Keys), "--Cluster:Data", folder, $"--{store.Key}", store.Value, "--Cluster:Secret", _secret,
+            assembly, Path.Combine(folder, $"{name}.log"), _urls[name], "--Cluster:Node:Name", name, "--Cluster:Node:Clients", _urls[name],
+            "--Cluster:Hosts", string.Join(',', _urls.Keys), "--Cluster:Data", folder, $"--{store.Key}", store.Value, "--Cluster:Secret", _secret,
             "--Cluster:Retention:JournalAge", "0"); // Stores are kept for longer than a journal is.
         _started.Add(node);
         return node;
@@ -29,7 +29,7 @@ internal sealed class SampleNodes(string assembly, string folder, (string Key, s
     /// <summary>A connected client that knows both nodes.</summary>
     public async Task<ClusterClient> ConnectAsync(string user)
     {
-        var client = new ClusterClient(new ClusterClientOptions { Hosts = [.. _ports.Keys.Select(AddressOf)], User = user });
+        var client = new ClusterClient(new ClusterClientOptions { Hosts = [.. _urls.Values.Select(url => new Uri(url))], User = user });
         await client.ConnectAsync();
         return client;
     }
@@ -38,6 +38,4 @@ internal sealed class SampleNodes(string assembly, string folder, (string Key, s
     {
         foreach (var node in _started) await node.DisposeAsync();
     }
-
-    private Uri AddressOf(string name) => new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_ports[name]}"));
 }

@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 
 namespace Promise.Servers;
 
@@ -18,17 +16,20 @@ internal sealed class ServerProcess : IAsyncDisposable
     /// <summary>Where clients reach it.</summary>
     public Uri Address { get; }
 
+    /// <summary>What it has printed so far.</summary>
+    public string Log => File.ReadAllText(_log);
+
     /// <summary>Starts a server and waits until it says that it is ready.</summary>
     /// <param name="assembly">The program.</param>
     /// <param name="log">Takes what it prints.</param>
-    /// <param name="port">Port of the loopback for its clients.</param>
+    /// <param name="url">From <see cref="ReservedPorts"/>, for its clients.</param>
     /// <param name="settings">Further arguments.</param>
-    public static async Task<ServerProcess> StartAsync(string assembly, string log, int port, params IEnumerable<string> settings)
+    public static async Task<ServerProcess> StartAsync(string assembly, string log, string url, params IEnumerable<string> settings)
     {
-        var address = new Uri(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"));
         // The shell gives its place to the server, which then writes by itself: no pipe holds it up.
-        var start = new ProcessStartInfo("sh", ["-c", "log=$1; shift; exec dotnet \"$@\" >>\"$log\" 2>&1", "sh", log, assembly, "--urls", address.GetLeftPart(UriPartial.Authority), .. settings]);
-        var server = new ServerProcess(Process.Start(start)!, log, address);
+        var start = new ProcessStartInfo(
+            "sh", ["-c", "log=$1; shift; exec dotnet \"$@\" >>\"$log\" 2>&1", "sh", log, assembly, "--urls", url, .. settings]);
+        var server = new ServerProcess(Process.Start(start)!, log, new Uri(url));
         try
         {
             await server.UntilReadyAsync();
@@ -39,14 +40,6 @@ internal sealed class ServerProcess : IAsyncDisposable
             await server.DisposeAsync();
             throw;
         }
-    }
-
-    /// <summary>A port that nobody listens at.</summary>
-    public static int FreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 
     /// <summary>SIGTERM, after which it has to end with 0.</summary>

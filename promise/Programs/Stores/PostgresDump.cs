@@ -8,9 +8,9 @@ namespace Promise.Stores;
 /// <summary>The cluster's schema as plain SQL, by PostgreSQL's own programs.</summary>
 internal static class PostgresDump
 {
-    public static async Task WriteAsync(PostgresServer server, string file)
+    public static async Task WriteAsync(string connection, string file)
     {
-        using var dump = Start(server, "pg_dump", ["--schema=actorcluster", "--no-owner", "--no-privileges"], input: false);
+        using var dump = Start(connection, "pg_dump", ["--schema=actorcluster", "--no-owner", "--no-privileges"], input: false);
         await using (var into = new StreamWriter(new GZipStream(File.Create(file), CompressionLevel.SmallestSize)))
         {
             // Not known to every psql that can read the rest.
@@ -20,17 +20,17 @@ internal static class PostgresDump
         await EndAsync(dump);
     }
 
-    public static async Task RestoreAsync(PostgresServer server, string file)
+    public static async Task RestoreAsync(string connection, string file)
     {
-        using var psql = Start(server, "psql", ["--quiet", "--no-psqlrc", "--set=ON_ERROR_STOP=1", "--single-transaction", "--output=/dev/null"], input: true);
+        using var psql = Start(connection, "psql", ["--quiet", "--no-psqlrc", "--set=ON_ERROR_STOP=1", "--single-transaction", "--output=/dev/null"], input: true);
         await using (var gzip = new GZipStream(File.OpenRead(file), CompressionMode.Decompress)) await gzip.CopyToAsync(psql.StandardInput.BaseStream);
         psql.StandardInput.Close();
         await EndAsync(psql);
     }
 
-    private static Process Start(PostgresServer server, string program, string[] arguments, bool input)
+    private static Process Start(string connection, string program, string[] arguments, bool input)
     {
-        var to = new NpgsqlConnectionStringBuilder(server.ConnectionString);
+        var to = new NpgsqlConnectionStringBuilder(connection);
         return Process.Start(new ProcessStartInfo(Path.Combine(PostgresServer.FindPrograms(), program), arguments)
         {
             RedirectStandardInput = input,

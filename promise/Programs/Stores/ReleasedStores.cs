@@ -4,7 +4,6 @@ using System.Text.Json;
 using ActorCluster.Client;
 using ActorCluster.Persistence;
 using ActorCluster.Sql;
-using ActorCluster.Tests.Shared;
 using Promise.Servers;
 
 namespace Promise.Stores;
@@ -43,10 +42,10 @@ internal sealed class ReleasedStores(string sample, string tool, string? success
 
     private async Task OpenPostgresAsync(string released)
     {
-        using var server = new PostgresServer();
-        await PostgresDump.RestoreAsync(server, Path.Combine(released, "cluster.sql.gz"));
+        var database = await SharedPostgres.NewDatabaseAsync();
+        await PostgresDump.RestoreAsync(database, Path.Combine(released, "cluster.sql.gz"));
         await OpenAsync(
-            ReleasedStore.Read(Path.Combine(released, "rooms.json.gz")), ("postgres", server.ConnectionString), new PostgresStore(new PostgresStoreOptions { ConnectionString = server.ConnectionString }));
+            ReleasedStore.Read(Path.Combine(released, "rooms.json.gz")), ("postgres", database), new PostgresStore(new PostgresStoreOptions { ConnectionString = database }));
     }
 
     private async Task OpenAsync(ReleasedStore released, (string Kind, string Place) at, IClusterStore store)

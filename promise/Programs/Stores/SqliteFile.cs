@@ -22,15 +22,23 @@ internal static class SqliteFile
         gzip.CopyTo(into);
     }
 
-    public static void Execute(string file, string sql)
+    /// <summary>Runs statements, and returns the first value of their last row; null if they have no rows.</summary>
+    public static string? Execute(string file, string sql)
     {
         Batteries_V2.Init();
         Check(raw.sqlite3_open(file, out var db));
+        string? value = null;
         using (db)
         {
             Check(raw.sqlite3_busy_timeout(db, BusyMs));
-            Check(raw.sqlite3_exec(db, sql));
+            Check(raw.sqlite3_exec(db, sql, (object _, string[] row, string[] _) =>
+            {
+                value = row[0];
+                return raw.SQLITE_OK;
+            }, null, out _));
         }
+
+        return value;
 
         void Check(int code)
         {

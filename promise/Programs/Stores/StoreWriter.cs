@@ -3,7 +3,6 @@ using System.Globalization;
 using ActorCluster.Client;
 using ActorCluster.Persistence;
 using ActorCluster.Sql;
-using ActorCluster.Tests.Shared;
 using Promise.Servers;
 
 namespace Promise.Stores;
@@ -38,11 +37,11 @@ internal static class StoreWriter
     public static async Task WritePostgresAsync(string sample, string into)
     {
         using var scratch = new Scratch();
-        using var server = new PostgresServer();
-        var told = await TalkAsync(new SampleNodes(sample, scratch.Folder, ("Cluster:Store:Postgres", server.ConnectionString)));
+        var database = await SharedPostgres.NewDatabaseAsync();
+        var told = await TalkAsync(new SampleNodes(sample, scratch.Folder, ("Cluster:Store:Postgres", database)));
         Directory.CreateDirectory(into);
-        await PostgresDump.WriteAsync(server, Path.Combine(into, "cluster.sql.gz"));
-        await using var store = new PostgresStore(new PostgresStoreOptions { ConnectionString = server.ConnectionString });
+        await PostgresDump.WriteAsync(database, Path.Combine(into, "cluster.sql.gz"));
+        await using var store = new PostgresStore(new PostgresStoreOptions { ConnectionString = database });
         (await HeldAsync(store, told)).Write(Path.Combine(into, "rooms.json.gz"));
     }
 

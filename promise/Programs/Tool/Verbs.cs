@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using ActorCluster.TestKit.Simulation;
-using ActorCluster.Tests.Shared;
+using Promise.Servers;
 using Promise.Stores;
 
 namespace Promise.Tool;
@@ -75,8 +75,8 @@ internal sealed class Verbs(string tool, string released, string folder)
 
     private async Task MoveAsync()
     {
-        using var server = new PostgresServer();
-        var to = $"postgres:{server.ConnectionString};Search Path=moved";
+        var database = await SharedPostgres.NewDatabaseAsync();
+        var to = $"postgres:{database};Search Path=moved";
         Contains(await RunAsync(0, "move", "--from", Copy("sqlite"), "--to", to), "Moved", "journal");
         Contains(await RunAsync(0, "check", "--store", to), "clean");
         Contains(await RunAsync(Refused, "move", "--from", Copy("sqlite"), "--to", to), "moved");

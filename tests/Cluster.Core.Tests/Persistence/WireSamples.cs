@@ -1,6 +1,8 @@
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
+using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using Akka.Actor;
@@ -9,8 +11,11 @@ using Akka.Cluster;
 namespace ActorCluster.Tests.Persistence;
 
 /// <summary>A value of every wire type with every field set, and every member of each enumeration that is sent as a number.</summary>
+/// <remarks><c>promise/record.sh</c> compiles this file against a release, so it uses nothing else of the tests.</remarks>
 internal static class WireSamples
 {
+    public static readonly WireType[] Types = [.. RoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types];
+
     private static readonly CommandId s_id = new(new ClientId(new UInt128(101, 102)), 103);
 
     private static readonly ConferencePlan s_plan = new()
@@ -138,6 +143,103 @@ internal static class WireSamples
         }),
         new MediaLeaves("board", 60, true) { To = "node2" },
     ];
+
+    private static readonly ConferenceState s_laterState = s_state with
+    {
+        MeetingFrom = 61,
+        LinkGeneration = 62,
+        People =
+        [
+            new Person("bob") { ReadsFrom = 63, Device = 64, IsAdmin = true },
+            new Person("eve") { ComesMuted = true },
+            new Person("kim") { ReadsAfterEnd = true },
+            new Person("lee") { IsGuest = true },
+            new Person("max") { IsInvited = true },
+        ],
+    };
+
+    private static readonly RoomEvent[] s_laterEvents =
+    [
+        new CreatedEvent("ann") { Type = "ticket", Data = "[65]", Device = 66, IsAdmin = true },
+        new JoinedEvent("bob") { Device = 67, IsAdmin = true },
+        new LeftEvent("eve") { IsReplaced = true },
+        new SaidEvent("", "text") { Type = "order", Data = "[68]" },
+        new EditedEvent("ann", 69, "new text") { Data = "[70]" },
+        new DataSetEvent("ann", "ticket", "[71]"),
+        new PinnedEvent("ann", 72, true),
+        new BlockedEvent("ann", true),
+        new ConferenceEvent.Waits("bob") { IsGuest = true },
+        .. Each<ConferenceAct>("Invite RevokeLinks").Select(act => new ConferenceEvent.Did("ann", act, "bob", MediaKinds.None)),
+    ];
+
+    private static readonly RoomCommand[] s_laterCommands =
+    [
+        new CreateCommand("ann") { Type = "ticket", Data = "[73]", Device = 74 },
+        new JoinCommand("bob") { Device = 75, GuestLink = 76 },
+        new SayCommand("ann", "text") { Type = "order", Data = "[77]", MarkAsSent = 78 },
+        new EditCommand("ann", 79, "new text") { Data = "[80]" },
+        new SetDataCommand("ann", "ticket", "[81]"),
+        new PinCommand("ann", 82, true),
+        new BlockCommand("ann", true),
+        new FilteredCommand("ann"),
+        new ConferenceCommand.Schedule("ann", s_plan) { MayReopen = true },
+        new ConferenceCommand.Reschedule("ann", DateTimeOffset.FromUnixTimeMilliseconds(83)),
+    ];
+
+    /// <summary>Never changed: <c>promise/releases/e811d33/wire.txt</c> has a line for each.</summary>
+    public static readonly object[] OfE811d33 =
+    [
+        .. Of54aa57a,
+        .. s_laterEvents.Select(happened => new StoredEvent(happened, 84, s_id, 85)),
+        new RoomNews("raku", [.. s_laterEvents.Select((happened, i) => new RoomItem(86 + i, happened, 87))]),
+        .. s_laterCommands.Select(command => new RoomCall("raku", 88, command, s_id, 89)),
+        new RoomSnapshot("ann", [], [], s_laterState),
+        new RoomSnapshot(
+            "ann", [],
+            [new ClientCommands(s_id.Client, 90, 91, [.. s_laterCommands.Select(command => new ExecutedCommand(92, 93, 94, command.Mark))])],
+            new PinnedMessages([95, 300]))
+        {
+            Charter = new RoomCharter(true, false, [], ["kim"]) { InvitedBy = ["ann"], FormerGuests = ["lee"], LastOwner = "max", Blockers = ["bob"] },
+        },
+        new RoomAnswers(
+        [
+            .. Each<RoomRefusal>("Filtered Blocked LinkRevoked").Select(refusal => new RoomAnswer(96, new RoomReply(refusal, 97, 98))),
+            .. Each<ReplyRemark>("AlreadyIn HostAway")
+                .Select(remark => new RoomAnswer(99, new RoomReply(RoomRefusal.None, 110, 111) { ReadsFrom = 112, Remark = remark })),
+            new RoomAnswer(113, null, new RoomStanding(114, 115, 116, new PinnedMessages([117])) { HeadAt = 118, ReadsAfterEnd = true }),
+        ]),
+        new RoomMail(119,
+        [
+            new RoomCall("raku", 120, s_laterCommands[0], s_id, 121),
+            new RoomCallBundle([new RoomCall("raku", 122, s_laterCommands[1], s_id, 123)]),
+            new RoomQuestion("raku", 124, "ann", true),
+            new RoomListen("raku", true),
+            new RoomAnswers([new RoomAnswer(125, new RoomReply(RoomRefusal.None, 126, 127))]),
+            new RoomNews("raku", [new RoomItem(128, s_laterEvents[0], 129)]),
+            new RoomListening("raku", 130, 131),
+            new RoomTyping("raku", "ann"),
+            new RoomGone("gone"),
+            new RoomLocate("sought"),
+        ]),
+        new RoomLocate("raku"),
+        new RoomHere("raku"),
+        new MediaCall("board", "ann", 132, new MediaRequest.Subscribe([new MediaStream("bob", MediaKind.Camera)]) { Small = ["bob"] }),
+    ];
+
+    /// <summary>The lines of a release's <c>wire.txt</c>, as this build writes them.</summary>
+    public static IEnumerable<string> LinesOf(string release) => (release switch
+    {
+        "54aa57a" => Of54aa57a,
+        "e811d33" => OfE811d33,
+        _ => throw new ArgumentException($"There are no samples for {release}.", nameof(release)),
+    }).Select(LineOf);
+
+    /// <summary>The manifest and the bytes.</summary>
+    public static string LineOf(object value)
+    {
+        var type = Types.Single(type => type.Type == value.GetType());
+        return $"{type.ManifestOf(value)} {Convert.ToHexStringLower(type.Write(value))}";
+    }
 
     /// <summary>By name, so that a member that gets another number changes the bytes.</summary>
     private static T[] Each<T>(string names)

@@ -1,0 +1,64 @@
+using System.Text.Json.Nodes;
+using Promise.Servers;
+
+namespace Promise.Current;
+
+/// <summary>Asks a build about a recorded database. The release's own answers are recorded, and later builds must give the same.</summary>
+/// <param name="build">Is asked.</param>
+/// <param name="database">As it was recorded; it is changed.</param>
+/// <param name="folder">For the data of nodes.</param>
+internal sealed class DatabaseAnswers(Build build, Database database, string folder)
+{
+    /// <param name="issued">The cookie, links and protected text that the release handed out; null for 0.2.0.</param>
+    /// <param name="goOn">Gets the node after it has answered.</param>
+    public async Task<JsonObject> OfSampleAsync(JsonNode? issued, Func<ServerProcess, Task> goOn)
+    {
+        if (issued is null)
+        {
+            await using var plain = await build.StartAsync("node1", folder, database.Store);
+            var found = await FeaturesOf020.ReadAsync(plain.Address);
+            await goOn(plain);
+            return found;
+        }
+
+        StoredRows.ExpectIn(database);
+        var end = StoredRows.MakeRecent(database);
+        await using var receiver = new WebhookReceiver(status: 204);
+        await receiver.StartAsync();
+        await using var node = await build.StartAsync(
+            "node1", folder, database.Store, [.. receiver.FeedSettings, .. receiver.NotifySettings, FeaturesOf021.LogsCookies]);
+        var feed = await Webhooks.FeedAsync(receiver); // First, because what follows adds events.
+        var answers = await FeaturesOf020.ReadAsync(node.Address);
+        answers["0.2.1"] = await FeaturesOf021.ReadAsync(node.Address);
+        answers["returns"] = await FeaturesOf021.ReturnAsync(node.Address);
+        answers["usage"] = await UsageOfKilledNodeAsync(node.Address);
+        answers["feed"] = feed;
+        answers["notification"] = await Webhooks.NotificationAsync(receiver, end);
+        await FeaturesOf021.ExpectAcceptedAsync(node, issued);
+        await goOn(node);
+        return answers;
+    }
+
+    /// <summary>What the application reads, and the content types of the browser SDK's modules at their URLs.</summary>
+    public async Task<JsonNode> OfApplicationAsync(JsonNode issued, Release release)
+    {
+        await using var application = await build.StartApplicationAsync(folder, database.Store);
+        var answers = await Web.JsonAsync(application.Address, $"GET /stored?text={issued["protected"]}");
+        foreach (var line in File.ReadLines(release.At("browser-sdk.txt")))
+        {
+            if (line.Split(' ') is not ["module", var module]) continue;
+            using var served = await Web.SendAsync(application.Address, $"GET /_content/ActorCluster.Gateway/{module}");
+            answers[module] = served.EnsureSuccessStatusCode().Content.Headers.ContentType?.MediaType;
+        }
+
+        return answers;
+    }
+
+    private static async Task<JsonNode> UsageOfKilledNodeAsync(Uri node)
+    {
+        var history = (await Web.JsonAsync(node, "GET /cluster/api/history?user=operator"))["history"]!.AsArray();
+        var samples = history.Single(row => (string?)row!["name"] == "node2")!.DeepClone().AsObject();
+        samples.Remove("at");
+        return samples;
+    }
+}

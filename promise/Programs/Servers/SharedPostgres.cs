@@ -1,0 +1,23 @@
+using ActorCluster.Tests.Shared;
+
+namespace Promise.Servers;
+
+/// <summary>The one PostgreSQL server of this process. It starts on first use, and disposing of an instance stops it.</summary>
+internal sealed class SharedPostgres : IDisposable
+{
+    private static readonly Lazy<Task<PostgresServer>> s_server = new(() => Task.Run(() => new PostgresServer()));
+
+    /// <summary>Returns the connection string of a new, empty database.</summary>
+    public static async Task<string> NewDatabaseAsync()
+    {
+        var server = await s_server.Value;
+        var name = PostgresServer.NewSchema();
+        server.Execute($"CREATE DATABASE {name}");
+        return server.ConnectionString.Replace("Database=postgres", $"Database={name}", StringComparison.Ordinal);
+    }
+
+    public void Dispose()
+    {
+        if (s_server is { IsValueCreated: true, Value: { IsCompletedSuccessfully: true } started }) started.Result.Dispose();
+    }
+}
