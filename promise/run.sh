@@ -6,7 +6,7 @@ here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
 cd "$here" || exit 2
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 
-if ! { dotnet build ../src/Cluster.Cli -c Release -v quiet --nologo && dotnet restore Programs --locked-mode -v quiet && dotnet build Programs -c Release --no-restore -v quiet --nologo; }; then
+if ! dotnet build Programs -c Release -v quiet --nologo -p:RestoreLockedMode=true; then
   echo "FAILED  programs written for a released build compile; what the compiler says stands above"
   echo "0 passed, 1 failed"
   exit 1
@@ -21,7 +21,7 @@ log=$(mktemp -d) || exit 2
 trap 'rm -rf "$log"' EXIT
 
 run() {
-  timeout --kill-after=10 240 dotnet "Programs/$out/Promise.Programs.dll" "$@"
+  nice -n "${niceness:-10}" timeout --kill-after=10 240 dotnet "Programs/$out/Promise.Programs.dll" "$@"
   code=$?
   # 0 and 1 stand behind the program's own figures.
   [ "$code" -le 1 ] || echo "FAILED  $1: ended with $code"
@@ -38,19 +38,18 @@ fi
 # Side by side: each of them waits much of the time.
 run databases "$here/.." releases/* >"$log/databases" 2>&1 &
 {
-  run stores stores "$sample" "$(dirname -- "$tool")/former/ActorCluster.Cli.dll" "$successor"
-  run readme-server "$here/Server/$out/Promise.Server.dll"
+  # These come first on a busy machine, because the classic tool has a short, fixed time limit for connecting to PostgreSQL.
+  niceness=0 run stores stores "$sample" "$(dirname -- "$tool")/former/ActorCluster.Cli.dll" "$successor"
+  run surface "$here/.." releases/*
   run api api "Programs/$out" "Server/$out"
 } >"$log/stores" 2>&1 &
 {
-  run surface "$here/.." releases/*
-  for release in stores/*/; do run tool "$tool" "$release"; done
-} >"$log/surface" 2>&1 &
-{
   run faults
+  for release in stores/*/; do run tool "$tool" "$release"; done
   run entities
   run own-store
   run chat "$sample"
+  run readme-server "$here/Server/$out/Promise.Server.dll"
 } >"$log/programs" 2>&1
 wait
 cat "$log"/*

@@ -23,17 +23,17 @@ switch (args)
     case ["chat", var sample]:
         return await Check.RunAsync(args[0], Chatting.Checks(sample, scratch.Folder));
     case ["stores", var stores, var sample, var tool, var successor]:
-        return await Check.RunAsync(args[0], ReleasedStores.Checks(stores, sample, tool, successor, scratch.Folder), atOnce: 2);
+        return await Check.RunAsync(args[0], ReleasedStores.Checks(stores, sample, tool, successor, scratch.Folder));
     case ["tool", var tool, var store]:
         return await Check.RunAsync(args[0], Verbs.Checks(tool, store, scratch.Folder));
     case ["api", var lists, .. var builds]:
         return await Check.RunAsync(args[0], ReleasedApi.Checks(lists, builds));
     case ["databases", var checkout, .. var releases]:
         var databases = new ReleasedDatabases(new Build(checkout), scratch.Folder);
-        return await Check.RunAsync(args[0], releases.SelectMany(release => databases.Checks(new Release(release))), atOnce: 3);
+        return await Check.RunAsync(args[0], releases.SelectMany(release => databases.Checks(new Release(release))), atOnce: 2);
     case ["surface", var checkout, .. var releases]:
         var surface = new Surface(new Build(checkout), scratch.Folder);
-        return await Check.RunAsync(args[0], releases.SelectMany(release => surface.Checks(new Release(release))));
+        return await Check.RunAsync(args[0], surface.Checks([.. releases.Select(release => new Release(release))]));
     case ["beside", var checkout, var released, var release]:
         return await Check.RunAsync(args[0], new Beside(new Build(checkout), new Build(released), new Release(release), scratch.Folder).Checks());
     case ["record", var checkout, var release]:

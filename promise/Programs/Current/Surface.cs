@@ -44,10 +44,15 @@ internal sealed partial class Surface(Build build, string folder)
 
     private Task<JsonObject> Verbs => field ??= VerbsAsync();
 
-    public IEnumerable<Check> Checks(Release release)
+    public IEnumerable<Check> Checks(Release[] releases) =>
+    [
+        new("The sample has the defaults of every release, and answers their routes alike", () => DefaultsAsync(releases)),
+        new("The sample takes the settings of every release", () => ConfiguredAsync(releases)),
+        .. releases.SelectMany(ChecksOf),
+    ];
+
+    private IEnumerable<Check> ChecksOf(Release release)
     {
-        yield return new($"The sample has the defaults of {release.Name}, and answers its routes alike", () => DefaultsAsync(release));
-        yield return new($"The sample takes the settings of {release.Name}", () => ConfiguredAsync(release));
         yield return new($"The tool has the verbs and flags of {release.Name}", async () => Recorded.ExpectIn(await Verbs, release.Read("verbs.json")));
         if (release.Is020) yield break;
         yield return new($"The OpenAPI document promises all that it did in {release.Name}", () =>
@@ -85,22 +90,25 @@ internal sealed partial class Surface(Build build, string folder)
         return build.StartAsync("node1", data, $"sqlite:{Path.Combine(data, "cluster.db")}", settings);
     }
 
-    private async Task DefaultsAsync(Release release)
+    private async Task DefaultsAsync(Release[] releases)
     {
         await using var node = await StartAsync();
-        var routes = release.Read("routes.json");
-        Recorded.ExpectIn(await SettingsAsync(node.Address), release.Read("settings.json"));
-        Recorded.ExpectIn(await RoutesAsync(node.Address, routes.Select(route => route.Key)), routes);
+        foreach (var release in releases)
+        {
+            var routes = release.Read("routes.json");
+            Recorded.ExpectIn(await SettingsAsync(node.Address), release.Read("settings.json"), release.Name);
+            Recorded.ExpectIn(await RoutesAsync(node.Address, routes.Select(route => route.Key)), routes, release.Name);
+        }
+
         Expect.True(JsonNode.DeepEquals(build.OpenApi, await Web.JsonAsync(node.Address, OpenApiRoute)), "The node serves the OpenAPI document");
         await node.StopAsync();
     }
 
-    private async Task ConfiguredAsync(Release release)
+    private async Task ConfiguredAsync(Release[] releases)
     {
-        var settings = release.Read("settings.json");
-        string[] all = [.. settings.Select(setting => $"{setting.Key}={setting.Value}"), .. s_otherSettings];
-        await using var node = await StartAsync(all.Select(setting => $"--{setting}"));
-        Recorded.ExpectIn(await SettingsAsync(node.Address), settings);
+        var recorded = releases.SelectMany(release => release.Read("settings.json")).Select(setting => $"{setting.Key}={setting.Value}");
+        await using var node = await StartAsync(recorded.Union(s_otherSettings).Select(setting => $"--{setting}"));
+        foreach (var release in releases) Recorded.ExpectIn(await SettingsAsync(node.Address), release.Read("settings.json"), release.Name);
     }
 
     /// <summary>Status and content type of each route, and the members of a JSON answer.</summary>
