@@ -77,6 +77,8 @@ done
 solution readers readers/*/*.csproj FromProjects/*.csproj
 build readers.slnx -p:ShouldUnsetParentConfigurationAndPlatform=false -clp:ErrorsOnly >build 2>&1 || cat build >&2
 out=bin/Release/net10.0
+# The programs below run for seconds, so compiling their hot methods a second time, and spinning, only take the cores from each other.
+export DOTNET_TieredPGO=0 DOTNET_TC_CallCounting=0 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
 
 answers() { # expected part, arguments of curl; asks again for 30 s
   local until=$((SECONDS + 30))
@@ -109,7 +111,7 @@ from_packages() {
   readme_node FromPackages two "$two" && second=$! || return
   mkdir api && ln -s "$root/node_modules" api && cp "$here/api.mjs" api || return
   (cd api && node_modules/.bin/openapi-typescript "$one/api/chat/openapi.json" -o api.d.ts &&
-    node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --target es2022 --module nodenext api.mjs) || return
+    node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --types node --target es2022 --module nodenext api.mjs) || return
   answers '"ready"' "$two/health/ready" && timeout 60 node api/api.mjs "$one" "$two" || return
   timeout 60 node "$here/hubs.mjs" rooms "$one" "$two" || return
   if [ -n "$browser" ]; then in_browser readme "$one" $first; else stop $first; fi && stop $second

@@ -158,6 +158,7 @@ internal sealed partial class ChatHost
             : WithoutHosts((call.Message as IRoomMessage)?.Room) is { } nobody ? (HostFailure.Unavailable, nobody)
             : _node.State == HostState.StoreAway ? (HostFailure.StoreUnavailable, "The database is unavailable.")
             : (HostFailure.Timeout, $"{call.Target} did not answer.");
-        call.Fail(kind, $"{why} {givenUp}; the call may have taken effect.{StoreErrors.AdviceOn($"{why} {_node.StoreFault}")}");
+        var hint = StoreErrors.AdviceOn($"{why} {_node.StoreFault}");
+        call.Fail(kind, $"{why.TrimEnd('.')}. {givenUp}; the call may have taken effect.{hint}");
     }
 }

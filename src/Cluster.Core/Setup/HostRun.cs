@@ -27,11 +27,14 @@ internal sealed class HostRun
     /// <returns>Why the start was rejected before the node could log it; else null.</returns>
     public async Task<ClusterStartException?> RunAsync(Func<IHost> build, CancellationToken stop)
     {
+        IHost? started = null;
         try
         {
             var host = build();
             Prepare(host.Services);
-            await host.RunAsync(stop).ConfigureAwait(false);
+            started = host;
+            await host.StartAsync(stop).ConfigureAwait(false);
+            await host.WaitForShutdownAsync(stop).ConfigureAwait(false);
         }
         catch (ClusterStartException rejected) when (!_isTest)
         {
@@ -47,7 +50,9 @@ internal sealed class HostRun
         }
         finally
         {
+            // After a failed start the node still runs, and needs the services to stop.
             await StopNodeAsync().ConfigureAwait(false);
+            await DisposeAsync(started).ConfigureAwait(End is null ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.SuppressThrowing);
         }
         return null;
     }
@@ -71,6 +76,12 @@ internal sealed class HostRun
             throw;
         }
         await Task.Delay(Timeout.Infinite, stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private static async Task DisposeAsync(IHost? host)
+    {
+        if (host is IAsyncDisposable services) await services.DisposeAsync().ConfigureAwait(false);
+        else host?.Dispose();
     }
 
     private void Prepare(IServiceProvider services)

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using ActorCluster.Hosting;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -31,12 +32,19 @@ public sealed class ApplicationFailureTests : IDisposable
     });
 
     [Fact]
-    public async Task An_IOException_of_a_hosted_service_after_the_node_has_started() => await PassesAsync<IOException>(_ =>
+    public async Task An_IOException_of_a_hosted_service_after_the_node_has_started() =>
+        await PassesAsync<IOException>(_ => WithService(new IOException("The price list download ended early.")));
+
+    [Fact]
+    public async Task A_timeout_of_a_hosted_service_is_not_taken_for_a_stop() =>
+        await PassesAsync<TaskCanceledException>(_ => WithService(new TaskCanceledException("The price list took too long.")));
+
+    private WebApplication WithService(Exception failure)
     {
         var builder = TestApp.Builder(_folder);
-        builder.Services.AddHostedService<PriceList>();
+        builder.Services.AddHostedService(_ => new PriceList(failure));
         return builder.Build();
-    });
+    }
 
     private static async Task PassesAsync<T>(Func<string[], IHost> build)
         where T : Exception
@@ -45,9 +53,9 @@ public sealed class ApplicationFailureTests : IDisposable
         Assert.Contains(nameof(ApplicationFailureTests), cause.StackTrace!.Split(nameof(ClusterHost))[0]);
     }
 
-    private sealed class PriceList : IHostedService
+    private sealed class PriceList(Exception failure) : IHostedService
     {
-        public Task StartAsync(CancellationToken cancellationToken) => throw new IOException("The price list download ended early.");
+        public Task StartAsync(CancellationToken cancellationToken) => throw failure;
 
         public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }
