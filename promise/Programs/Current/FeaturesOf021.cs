@@ -170,7 +170,11 @@ internal static class FeaturesOf021
     public static async Task ExpectAcceptedAsync(ServerProcess node, JsonNode issued)
     {
         if ((string?)(await Web.JsonAsync(node.Address, "GET /account/me", cookie: (string)issued["cookie"]!))["user"] != "Mia")
-            await Expect.UntilAsync("the cookie is Mia's, or has expired", () => Task.FromResult(node.Log.Contains("Ticket expired", StringComparison.Ordinal)));
+        {
+            await Expect.UntilAsync(
+                "the cookie is Mia's, or has expired", () => Task.FromResult(node.Log.Contains("Ticket expired", StringComparison.Ordinal)));
+        }
+
         foreach (var (link, code) in ((string, string)[])[("revokedLink", "LinkRevoked"), ("link", "Waiting")])
         {
             using var guest = await RawUser.ConnectAsGuestAsync(node.Address, (string)issued[link]!);
