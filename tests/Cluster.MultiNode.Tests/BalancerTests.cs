@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using ActorCluster.Client;
-using ActorCluster.Demo.Nodes;
 using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests;

@@ -7,7 +7,7 @@ work=$(mktemp -d) || exit 2
 servers=() urls=()
 trap 'kill "${servers[@]}" 2>/dev/null; wait; rm -rf "$work"' EXIT
 unset CI
-export RunAnalyzers=false # The solution's build has run them on the same files.
+export RunAnalyzers=false # tests/lint.sh runs them on the same files.
 
 fail() {
   tail -n 15 "$work"/log.*

@@ -1,6 +1,5 @@
 using ActorCluster.Backups;
 using ActorCluster.Common;
-using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
