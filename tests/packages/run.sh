@@ -77,8 +77,8 @@ done
 solution readers readers/*/*.csproj FromProjects/*.csproj
 build readers.slnx -p:ShouldUnsetParentConfigurationAndPlatform=false -clp:ErrorsOnly >build 2>&1 || cat build >&2
 out=bin/Release/net10.0
-# The programs below run for seconds, so compiling their hot methods a second time, and spinning, only take the cores from each other.
-export DOTNET_TieredPGO=0 DOTNET_TC_CallCounting=0 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
+# The programs below run for seconds, so profiling themselves and spinning would only take the cores from each other.
+export DOTNET_TieredPGO=0 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
 
 answers() { # expected part, arguments of curl; asks again for 30 s
   local until=$((SECONDS + 30))
