@@ -20,8 +20,9 @@ internal sealed class LibpqCertificates : IDisposable
         List<(string, string?)> variables = [];
         try
         {
-            if (text.SslMode is SslMode.VerifyCA or SslMode.VerifyFull)
-                variables.Add(("PGSSLROOTCERT", Save("root.crt", Authorities(text).ExportCertificatePems())));
+            // With a named file, libpq verifies the server in the mode Require too.
+            if (text.SslMode is SslMode.VerifyCA or SslMode.VerifyFull || File.Exists(text.RootCertificate))
+                variables.Add(("PGSSLROOTCERT", AuthoritiesFile(text)));
             if (text.SslMode is SslMode.Disable || FileOf(text.SslCertificate, "PGSSLCERT", "postgresql.crt") is not { } file) return variables;
 
             var (chain, owner) = Client(file, text);
@@ -40,13 +41,14 @@ internal sealed class LibpqCertificates : IDisposable
 
     public void Dispose() => _folder?.Delete(recursive: true);
 
-    private static X509Certificate2Collection Authorities(NpgsqlConnectionStringBuilder text)
+    /// <summary>A PEM file is passed as it is, so that it works without a writable temporary folder.</summary>
+    private string AuthoritiesFile(NpgsqlConnectionStringBuilder text)
     {
         var authorities = new X509Certificate2Collection();
         if (FileOf(text.RootCertificate, "PGSSLROOTCERT", "root.crt") is { } file)
         {
             authorities.ImportFromPemFile(file);
-            return authorities.Count > 0 ? authorities : [X509CertificateLoader.LoadCertificateFromFile(file)];
+            return authorities.Count > 0 ? file : Save("root.crt", X509CertificateLoader.LoadCertificateFromFile(file).ExportCertificatePem());
         }
 
         foreach (var location in (StoreLocation[])[StoreLocation.LocalMachine, StoreLocation.CurrentUser])
@@ -54,7 +56,7 @@ internal sealed class LibpqCertificates : IDisposable
             using var system = new X509Store(StoreName.Root, location, OpenFlags.ReadOnly);
             authorities.AddRange(system.Certificates);
         }
-        return authorities;
+        return Save("root.crt", authorities.ExportCertificatePems());
     }
 
     /// <summary>All certificates of the file, and the one with the private key.</summary>

@@ -46,7 +46,7 @@ internal sealed class HostException(HostFailure kind, string message) : Exceptio
     /// <summary>For an error of the database: final where a retry cannot help.</summary>
     public static HostException OfStore(Exception cause) => StoreErrors.Permanent(cause) is { } why
         ? new HostException(HostFailure.Faulted, why)
-        : new HostException(HostFailure.StoreUnavailable, $"The database is unavailable: {StoreErrors.WithCauses(cause)}");
+        : new HostException(HostFailure.StoreUnavailable, $"The database is unavailable: {cause.Message}");
 
     /// <summary>Runs work on the database, and throws its failures as this exception.</summary>
     public static async Task<T> OfStoreAsync<T>(Func<Task<T>> work)

@@ -16,6 +16,8 @@ internal static partial class StartFailure
         if (ThrowerOf(cause) is not { } thrower) return null;
         var assembly = thrower.Assembly.GetName().Name ?? "";
         if (assembly.StartsWith("Microsoft.Extensions.Configuration", StringComparison.Ordinal)) return OfConfiguration(cause);
+        if (cause is DirectoryNotFoundException && assembly == "Microsoft.Extensions.FileProviders.Physical")
+            return $"The folder {cause.Message} does not exist. Create it, or correct the setting that names it, such as --contentRoot.";
         var isKestrel = assembly.StartsWith("Microsoft.AspNetCore.Server.Kestrel", StringComparison.Ordinal)
             || thrower.FullName == "Microsoft.AspNetCore.Http.BindingAddress";
         return isKestrel ? OfKestrel(cause) : null;
@@ -28,7 +30,7 @@ internal static partial class StartFailure
 
     private static string? OfConfiguration(Exception cause)
     {
-        if (cause is not (InvalidDataException or FormatException or FileNotFoundException)) return null;
+        if (cause is not (InvalidDataException or FormatException or FileNotFoundException or DirectoryNotFoundException)) return null;
         var where = cause.GetBaseException() is JsonException { LineNumber: { } line } json
             ? $" Line {line + 1}: {json.Message.Split(" LineNumber:")[0]}"
             : cause.InnerException is { } inner ? $" {inner.Message}" : "";

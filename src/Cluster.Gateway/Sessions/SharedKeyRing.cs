@@ -121,6 +121,7 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
     {
         if (_isUnavailable) return Current();
         Task lookUp;
+        TimeSpan left;
         lock (_gate)
         {
             if (_lookUp.IsCompleted && Stopwatch.GetElapsedTime(_lookedUpAt) >= s_lookUpEvery)
@@ -129,8 +130,10 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
                 _lookUp = Task.Run(CheckAsync);
             }
             lookUp = _lookUp;
+            left = s_lookUpWithin - Stopwatch.GetElapsedTime(_lookedUpAt);
         }
-        lookUp.Wait(s_lookUpWithin);
+        // Counted from the query's start, so that a silent database does not block a thread for each further request.
+        if (left > TimeSpan.Zero) lookUp.Wait(left);
         return Current();
     }
 

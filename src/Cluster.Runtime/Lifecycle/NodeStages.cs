@@ -60,6 +60,7 @@ internal sealed class NodeStages
             Warnings = () => Warnings,
             Restart = Restart,
         };
+        if (_node.Store.IsPostgres) _node.Store.Postgres.Login.CallbackFailed = _context.Log.PasswordCallbackFailed;
         ThreadPoolGuard.Start();
         try
         {

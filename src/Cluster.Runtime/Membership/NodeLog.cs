@@ -69,6 +69,9 @@ internal static partial class NodeLog
     [LoggerMessage(1061, LogLevel.Warning, "This node's findings cannot be stored, so actorcluster check lacks them: {Reason}")]
     public static partial void FindingsNotStored(this ILogger log, string reason);
 
+    [LoggerMessage(1062, LogLevel.Warning, "The callback of WithStorePassword failed: {Reason}")]
+    public static partial void PasswordCallbackFailed(this ILogger log, string reason);
+
     [LoggerMessage(1021, LogLevel.Warning, "The database may have lost commits, as after a fail-over. Rooms and clients read it again")]
     public static partial void WentBack(this ILogger log);
 

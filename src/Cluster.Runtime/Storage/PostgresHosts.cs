@@ -10,7 +10,8 @@ namespace ActorCluster.Storage;
 internal sealed class PostgresHosts
 {
     public const string ReadOnly =
-        "The database takes no writes: it is a standby, or in recovery. Promote it, or name the primary too (Host=db1,db2).";
+        "The database takes no writes: it is a standby, or in recovery, or default_transaction_read_only is on. "
+        + "Promote it or turn that off, or name the primary too (Host=db1,db2).";
 
     /// <summary>How long a host that takes writes waits for the answer of one that is listed before it.</summary>
     private static readonly TimeSpan Precedence = TimeSpan.FromSeconds(1);

@@ -15,6 +15,7 @@ internal sealed class PostgresLogin(string connectionString)
     private static readonly TimeSpan AnswerKept = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
+    private readonly DistinctReasons _failures = new();
     private volatile Credentials? _current;
     private Task<(string Password, long At)>? _answer;
 
@@ -23,6 +24,9 @@ internal sealed class PostgresLogin(string connectionString)
 
     /// <summary>The application's source of passwords, which wins over all others; null for none. Set it before the first connection.</summary>
     public Func<CancellationToken, ValueTask<string>>? Callback { get; set; }
+
+    /// <summary>Logs what the callback threw. That text goes nowhere else, since anybody can read why a node is not ready.</summary>
+    public Action<string> CallbackFailed { get; set; } = static _ => { };
 
     /// <summary>As of the last <see cref="Refresh"/>.</summary>
     public string? User => Current.User;
@@ -35,7 +39,8 @@ internal sealed class PostgresLogin(string connectionString)
     /// <summary>Reads the file again. Its credentials count only if it still names the same database.</summary>
     public void Refresh()
     {
-        if (File is null) return;
+        // A named pipe has no length. It was read at the start, and opening it again would block.
+        if (File is null || new FileInfo(File) is { Exists: true, Length: 0 }) return;
         try
         {
             var read = new Credentials(PostgresText.Parse(SecretFiles.Read("Cluster:Store:PostgresFile", File)));
@@ -56,20 +61,21 @@ internal sealed class PostgresLogin(string connectionString)
         return Current.Password;
     }
 
-    private static async Task<(string, long)> AskAsync(Func<CancellationToken, ValueTask<string>> callback)
+    private async Task<(string, long)> AskAsync(Func<CancellationToken, ValueTask<string>> callback)
     {
         using var limit = new CancellationTokenSource(CallbackMax);
         var cancel = limit.Token;
         try
         {
             var password = await Task.Run(() => callback(cancel).AsTask(), cancel).WaitAsync(cancel).ConfigureAwait(false);
+            _failures.Clear();
             return (password, Stopwatch.GetTimestamp());
         }
         catch (Exception cause)
         {
-            throw cancel.IsCancellationRequested
-                ? new NpgsqlException($"The callback of WithStorePassword gave no answer within {CallbackMax.TotalSeconds} s")
-                : new NpgsqlException("The callback of WithStorePassword failed", cause);
+            if (cancel.IsCancellationRequested) throw new NpgsqlException($"The callback of WithStorePassword gave no answer within {CallbackMax.TotalSeconds} s");
+            if (StoreErrors.WithCauses(cause) is var reason && _failures.IsNew(reason)) CallbackFailed(OneLine.Of(reason));
+            throw new NpgsqlException($"The callback of WithStorePassword failed with {cause.GetType().Name}");
         }
     }
 

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Actor.Setup;
+using Akka.Event;
 
 namespace ActorCluster.Storage;
 
@@ -9,7 +10,9 @@ internal sealed class StorePasswordSetup(Func<CancellationToken, ValueTask<strin
     /// <summary>Returns the address, which now asks the system's callback if it has one.</summary>
     public static StoreAddress Apply(ActorSystem system, StoreAddress store)
     {
-        if (system.Settings.Setup.Get<StorePasswordSetup>() is { HasValue: true } setup) setup.Value.ApplyTo(store);
+        if (system.Settings.Setup.Get<StorePasswordSetup>() is not { HasValue: true } setup) return store;
+        setup.Value.ApplyTo(store);
+        store.Postgres.Login.CallbackFailed = reason => system.Log.Warning("The callback of WithStorePassword failed: {0}", reason);
         return store;
     }
 

@@ -107,6 +107,8 @@ internal static class StorePreparation
             IOException when !store.IsPostgres && !IsFull(cause) => $"{PathOf(store)} cannot be made: {cause.Message.TrimEnd('.')}. Name another file in Cluster:Store:Sqlite.",
             PostgresException { SqlState: "28P01" or "28000" } => $"{place} does not let this node in: {((PostgresException)cause).MessageText}. Correct Username and Password in Cluster:Store:Postgres.",
             PostgresException { SqlState: "3D000" } => $"{place}: {((PostgresException)cause).MessageText}. Make it, or name another one in Cluster:Store:Postgres.",
+            PostgresException { SqlState: "42501", MessageText: var text } when text.Contains("owner", StringComparison.Ordinal) =>
+                $"{place}: {text}. This version migrates the tables, so start its first node with the role that owns them.",
             PostgresException { SqlState: "42501" } => $"{place}: {((PostgresException)cause).MessageText}. Let the user of Cluster:Store:Postgres make and write tables there: CREATE SCHEMA IF NOT EXISTS {store.Schema}; GRANT CREATE, USAGE ON SCHEMA {store.Schema} TO ...",
             _ => null,
         };

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorCluster.Backups;
 using ActorCluster.Cli;
 using ActorCluster.Common;
 using ActorCluster.Hosting;
@@ -44,6 +45,18 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
         await using (var session = await store.OpenAsync(SessionKind.Prompt)) Assert.Equal(1, await session.CountAsync("SELECT count(*) FROM ac_store"));
         Assert.Single(await new StoreReader(store).ReadAsync(new StoreStatement("SELECT id FROM ac_store"), row => row.GetString(0)));
         await ToolTests.JsonAsync("backup", Backups, "--store", text.StartsWith("postgres:", StringComparison.Ordinal) ? text : $"postgres:{text}");
+    }
+
+    [Theory]
+    [InlineData("Require")]
+    [InlineData("VerifyFull")]
+    public void A_backup_gets_the_named_file_of_authorities_as_it_is(string mode)
+    {
+        using var certificates = new LibpqCertificates();
+
+        var variables = certificates.Write(new(server.Fill($"{{tcp}};SSL Mode={mode};Root Certificate={{files}}/root.crt")));
+
+        Assert.Contains(("PGSSLROOTCERT", server.Fill("{files}/root.crt")), variables);
     }
 
     [Fact]

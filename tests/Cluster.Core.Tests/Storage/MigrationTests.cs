@@ -1,4 +1,5 @@
 using ActorCluster.Hosting;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using Npgsql;
@@ -31,6 +32,25 @@ public sealed class MigrationTests(ITestOutputHelper output)
         await TestNet.ServeAsync(ann, bob);
         await net.JoinRoomsAsync(bob);
         await net.SayInRoomsAsync(ann);
+    }
+
+    [Fact]
+    public async Task A_role_that_may_not_migrate_a_table_is_told_which_role_may()
+    {
+        using var server = new PostgresServer();
+        await StorePreparation.RunAsync(server.Store("actorcluster"), ClusterSchema.All, Assert.Fail);
+        server.Execute("""
+            CREATE ROLE guest LOGIN PASSWORD 'guest';
+            GRANT ALL ON DATABASE postgres TO guest;
+            GRANT ALL ON SCHEMA actorcluster TO guest;
+            GRANT ALL ON ALL TABLES IN SCHEMA actorcluster TO guest;
+            DELETE FROM actorcluster.ac_migration WHERE feature = 'findings' AND number = 2
+            """);
+
+        var rejected = await Assert.ThrowsAsync<ClusterStartException>(
+            () => StorePreparation.RunAsync(server.Store("actorcluster", "Username=guest;Password=guest"), ClusterSchema.All, Assert.Fail));
+
+        Assert.EndsWith("start its first node with the role that owns them.", rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]

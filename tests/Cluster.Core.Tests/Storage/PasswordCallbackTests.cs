@@ -1,3 +1,4 @@
+using ActorCluster.Admin;
 using ActorCluster.Backups;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
@@ -25,6 +26,9 @@ public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelp
         await using var net = new TestNet(output) { With = akka => akka.WithStorePassword(TokenAsync) };
         var ann = net.Start("ann", $"Host={server.Folder}/absent,{server.Host};Username={_name};Database=postgres;Search Path={_name}");
         await net.NotedAsync("The callback of WithStorePassword failed: The token service is down");
+        var shown = await TestCluster.UntilAsync(
+            "the health check names the callback", () => ann.Get<IGatewayNode>().Readiness.Reason, reason => reason.Contains("WithStorePassword", StringComparison.Ordinal));
+        Assert.DoesNotContain("token service", shown, StringComparison.Ordinal);
         _token = "T0ken-1";
         await ann.ServesWithAsync();
         await ann.Rooms.JoinAsync("raku", "eve");

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorCluster.Backups;
 using ActorCluster.Common;
 using ActorCluster.Membership;
@@ -63,6 +64,23 @@ public sealed class PasswordFileTests(PostgresServer server, ITestOutputHelper o
             await using var session = await store.OpenAsync(SessionKind.Prompt);
             return (await session.AskAsync(User), (await new StoreReader(store).ReadAsync(new StoreStatement(User), row => row.GetString(0)))[0]);
         }
+    }
+
+    [Fact]
+    public async Task A_named_pipe_is_read_only_once()
+    {
+        await Process.Start("mkfifo", [SecretFile]).WaitForExitAsync();
+        var options = new RuntimeOptions();
+        await Task.WhenAll(Task.Run(() => Bind(options)), Task.Run(() =>
+        {
+            using var pipe = new StreamWriter(new FileStream(SecretFile, FileMode.Open, FileAccess.Write, FileShare.ReadWrite));
+            pipe.Write(server.ConnectionString);
+        }));
+        var store = StoreLocation.Of(options.Store);
+
+        await using var session = await Task.Run(() => store.OpenAsync(SessionKind.Prompt)).WaitAsync(TimeSpan.FromSeconds(20));
+
+        Assert.Equal("chat", await session.AskAsync("SELECT CAST(current_user AS text)"));
     }
 
     private void Bind(object options) => Assert.Empty(ClusterOptionsBinder.Bind(options, [new("Cluster:Store:PostgresFile", SecretFile)]));

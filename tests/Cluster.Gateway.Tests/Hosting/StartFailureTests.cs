@@ -33,6 +33,14 @@ public sealed class StartFailureTests : IDisposable
     }
 
     [Fact]
+    public void A_content_root_that_does_not_exist_is_named()
+    {
+        var missing = Assert.ThrowsAny<Exception>(() => WebApplication.CreateBuilder([$"--contentRoot={_folder.At("nowhere")}"]));
+
+        Assert.Matches("nowhere.* does not exist", StartFailure.Describe(missing));
+    }
+
+    [Fact]
     public void A_switch_with_one_dash_is_named_without_its_value()
     {
         var sources = new ConfigurationBuilder().AddCommandLine(["-Cluster:Store:Postgres=Host=db;Password=S3cr3tPw"]);

@@ -30,6 +30,25 @@ public sealed class SqliteKeyRevocationTests : KeyRevocationTests
         Assert.Equal("kim", bob.Get<IDataProtectionProvider>().CreateProtector("tokens").Unprotect(tokens.Protect("kim")));
     }
 
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    public void Only_the_first_token_with_an_unknown_key_waits_for_a_silent_database()
+    {
+        var answers = Task.CompletedTask;
+        var silence = new TaskCompletionSource();
+        var tokens = Node(Store with { Reach = () => answers }).Tokens;
+        tokens.Protect("eve");
+        var foreign = new EphemeralDataProtectionProvider().CreateProtector("tokens").Protect("kim");
+        answers = silence.Task;
+        Assert.False(Accepts(tokens, foreign));
+
+        var watch = System.Diagnostics.Stopwatch.StartNew();
+        Assert.False(Accepts(tokens, foreign));
+
+        Assert.InRange(watch.Elapsed.TotalSeconds, 0, 2);
+        silence.SetResult();
+    }
+
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
@@ -230,11 +249,11 @@ public abstract class KeyRevocationTests : IAsyncLifetime
             CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
     }
 
-    private (IKeyManager Keys, IDataProtector Tokens) Node()
+    private protected (IKeyManager Keys, IDataProtector Tokens) Node(StoreAddress? store = null)
     {
         var services = new ServiceCollection();
         services.AddDataProtection().SetApplicationName("tests");
-        services.Configure<KeyManagementOptions>(new KeyRepository(() => Store, AdminFeature.KeyTable, new(s_box)).UseIn);
+        services.Configure<KeyManagementOptions>(new KeyRepository(() => store ?? Store, AdminFeature.KeyTable, new(s_box)).UseIn);
         SharedKeyRing.AddTo(services);
         var node = services.BuildServiceProvider();
         _nodes.Add(node);
