@@ -10,7 +10,12 @@ check() { # name, command
 }
 
 # In Debug, so that tests can run from the Release folders meanwhile. With a compiler process of its own, which has this script's priority.
-check "the analysers" dotnet build ActorCluster.sln -c Debug -v quiet --nologo -m:1 -nodeReuse:false -p:SharedCompilationId="actorcluster-lint-$(id -u)"
+# The former engine is frozen, and is built without analysers whichever project needs it.
+analyse() {
+  RunAnalyzers=false dotnet build "$1" -c Debug -v quiet --nologo -m:1 -nodeReuse:false -p:Lint=true -p:SharedCompilationId="actorcluster-lint-$(id -u)"
+}
+check "the analysers" analyse ActorCluster.sln
+check "the analysers on promise/" analyse promise/Programs
 check "white space; run: dotnet format ActorCluster.sln" dotnet format whitespace . --folder --exclude classic node_modules --verify-no-changes
 check "the order of usings; run: dotnet format ActorCluster.sln" \
   dotnet format style ActorCluster.sln --no-restore --verify-no-changes --diagnostics IMPORTS

@@ -9,20 +9,22 @@ trap '[ -z "$background" ] || kill $background 2>/dev/null; rm -rf "$logs"' EXIT
 say() { printf '\n== %s (%s s)\n' "$1" "$SECONDS"; }
 fail() { echo "test: $1" >&2; exit 1; }
 
-build() { # The analysers would more than double its time, so tests/lint.sh runs them.
+build() {
   say "Build"
   dotnet restore ActorCluster.sln --locked-mode -v quiet || fail "the restore differs from the lock files, or a package is missing."
-  DOTNET_TieredPGO=0 dotnet build ActorCluster.sln -c Release --no-restore -v quiet --nologo -p:RunAnalyzers=false || fail "the build failed."
+  DOTNET_TieredPGO=0 dotnet build ActorCluster.sln -c Release --no-restore -v quiet --nologo || fail "the build failed."
 }
 
 run_tests() { # project, filter; without a filter, the first tier
   local log=$logs/$1 p f s
   say "Cluster.$1.Tests"
   dotnet test "tests/Cluster.$1.Tests" -c Release --no-build --nologo --logger "console;verbosity=normal" ${2:+--filter "$2"} \
-    -- RunConfiguration.TestSessionTimeout=1200000 2>&1 | tr -d '\r' | tee "$log" | grep -av '^ *Passed '
+    -- RunConfiguration.TestSessionTimeout=1200000 2>&1 | tr -d '\r' >"$log"
   # A skipped test counts as failed: what cannot run says so and fails.
   read -r p f s < <(awk '/^ *(Passed|Failed|Skipped): *[0-9]+$/ {n[$1] += $2} END {print n["Passed:"] + 0, n["Failed:"] + 0, n["Skipped:"] + 0}' "$log")
   passed=$((passed + p)) failed=$((failed + f + s))
+  # Nodes log errors in tests that crash them on purpose, so the log is shown only after a failure.
+  if grep -aq '^Test Run Successful' "$log"; then echo "Passed: $p"; else grep -av '^ *Passed ' "$log"; fi
   grep -aE -A6 '^  (Failed|Skipped) ' "$log" >>"$logs/failures"
   if ! grep -aq '^Test Run Successful' "$log" && [ "$f" = 0 ]; then
     echo "test: Cluster.$1.Tests did not end as it should." | tee -a "$logs/failures" >&2
