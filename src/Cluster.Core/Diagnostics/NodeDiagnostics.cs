@@ -56,7 +56,8 @@ internal sealed class NodeDiagnostics(
         await ConcludeAsync([]).ConfigureAwait(false);
         _ = Task.Run(async () =>
         {
-            while (await Task.WhenAny(life.Ended, system.WhenTerminated, Task.Delay(every, Clock)).ConfigureAwait(false) is var first && first != life.Ended && first != system.WhenTerminated)
+            while (await Task.WhenAny(life.Ended, system.WhenTerminated, Task.Delay(every, Clock)).ConfigureAwait(false) is var first
+                && first != life.Ended && first != system.WhenTerminated)
             {
                 try { await ConcludeAsync(await OfRegionsAsync().ConfigureAwait(false)).ConfigureAwait(false); }
                 catch (Exception cause) { if (!life.Ended.IsCompleted) log.NotExamined(cause.Message); }

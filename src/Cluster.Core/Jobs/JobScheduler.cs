@@ -25,7 +25,8 @@ internal sealed class JobScheduler(StoreLine line, IReadOnlyDictionary<string, S
     public IEnumerable<string?> Warnings =>
     [
         Queued < options().QueueMax ? null : "The queue of jobs is full, and schedules wait. Start a node for its kinds, or: actorcluster jobs cancel --kind KIND",
-        .. _schedules.Where(s => s.Calendar.After(clock.GetUtcNow()) is null).Select(s => $"Cluster:Schedules:{s.Name}:Cron never comes again. Correct it, or remove it."),
+        .. _schedules.Where(s => s.Calendar.After(clock.GetUtcNow()) is null)
+            .Select(s => $"Cluster:Schedules:{s.Name}:Cron never comes again. Correct it, or remove it."),
     ];
 
     public async Task RunAsync(CancellationToken stop)

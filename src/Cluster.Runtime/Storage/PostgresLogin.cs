@@ -73,7 +73,8 @@ internal sealed class PostgresLogin(string connectionString)
         }
         catch (Exception cause)
         {
-            if (cancel.IsCancellationRequested) throw new NpgsqlException($"The callback of WithStorePassword gave no answer within {CallbackMax.TotalSeconds} s");
+            if (cancel.IsCancellationRequested)
+                throw new NpgsqlException($"The callback of WithStorePassword gave no answer within {CallbackMax.TotalSeconds} s");
             if (StoreErrors.WithCauses(cause) is var reason && _failures.IsNew(reason)) CallbackFailed(OneLine.Of(reason));
             throw new NpgsqlException($"The callback of WithStorePassword failed with {cause.GetType().Name}");
         }

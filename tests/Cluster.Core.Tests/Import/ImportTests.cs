@@ -146,7 +146,8 @@ public sealed class ImportTests
 
     [Fact]
     [Trait(Needs.Name, Needs.Linux)]
-    public Task The_tool_fails_on_what_a_node_would_refuse() => ToolFailsAsync("cam.clusterHosts=a:8080\ncam.serverDatePath=\\\\disk\\data", "a path of Windows");
+    public Task The_tool_fails_on_what_a_node_would_refuse() =>
+        ToolFailsAsync("cam.clusterHosts=a:8080\ncam.serverDatePath=\\\\disk\\data", "a path of Windows");
 
     private static async Task ToolFailsAsync(string text, string told)
     {

@@ -27,7 +27,8 @@ public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelp
         var ann = net.Start("ann", $"Host={server.Folder}/absent,{server.Host};Username={_name};Database=postgres;Search Path={_name}");
         await net.NotedAsync("The callback of WithStorePassword failed: The token service is down");
         var shown = await TestCluster.UntilAsync(
-            "the health check names the callback", () => ann.Get<IGatewayNode>().Readiness.Reason, reason => reason.Contains("WithStorePassword", StringComparison.Ordinal));
+            "the health check names the callback", () => ann.Get<IGatewayNode>().Readiness.Reason,
+            reason => reason.Contains("WithStorePassword", StringComparison.Ordinal));
         Assert.DoesNotContain("token service", shown, StringComparison.Ordinal);
         _token = "T0ken-1";
         await ann.ServesWithAsync();
