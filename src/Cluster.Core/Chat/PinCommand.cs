@@ -24,7 +24,7 @@ internal sealed record PinnedEvent(string User, long Of, bool IsOff) : RoomEvent
 {
     public override string Kind => "pinned";
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Pinned, Of = Of, IsOff = IsOff };
+    public override EventFacts Describe() => new(RoomEntryKind.Pinned) { Of = Of, IsOff = IsOff };
 }
 
 /// <summary>The sequence numbers of a room's pinned messages, in the order in which they were pinned.</summary>

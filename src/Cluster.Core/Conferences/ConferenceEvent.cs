@@ -1,3 +1,4 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Conferences;
@@ -9,6 +10,8 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
     public sealed record Scheduled(string User, ConferencePlan Plan) : ConferenceEvent(User)
     {
         public override string Kind => "scheduled";
+
+        public override EventFacts Describe() => new(RoomEntryKind.Did) { OwnFields = json => ConferenceJson.WritePlan(json, Plan) };
     }
 
     /// <summary>The user waits to be let in.</summary>
@@ -18,6 +21,8 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
         public bool IsGuest { get; init; }
 
         public override string Kind => "waits";
+
+        public override EventFacts Describe() => new(RoomEntryKind.Did);
     }
 
     /// <summary>Its audio and video go over another node, or over none: who sends and receives begins anew there.</summary>
@@ -26,6 +31,8 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
         public override string Kind => "placed";
 
         public override int TextLength => Media.Node.Length + Media.Reason.Length;
+
+        public override EventFacts Describe() => new(RoomEntryKind.Did) { OwnFields = json => ConferenceJson.WritePlace(json, Media) };
     }
 
     /// <summary>The user did something.</summary>
@@ -40,5 +47,12 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
         public override int TextLength => Whom.Length;
 
         public override bool EndsMembershipOf(string user) => Act == ConferenceAct.End || (Act == ConferenceAct.Remove && user == Whom);
+
+        public override EventFacts Describe() => new(RoomEntryKind.Did)
+        {
+            Act = Act,
+            Whom = Whom,
+            OwnFields = Act == ConferenceAct.Send ? json => ConferenceJson.WriteMedia(json, Sends) : null,
+        };
     }
 }

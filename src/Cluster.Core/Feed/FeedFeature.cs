@@ -36,7 +36,10 @@ internal sealed class FeedFeature(NodeState node, ControllerRegistry controllers
     /// <summary>Adds a feed that tells a handler of the messages that users miss.</summary>
     /// <inheritdoc cref="Add" path="/exception" />
     public void AddMissed(string name, FeedOptions options, Func<IServiceProvider, IMissedMessageHandler> make) =>
-        Add(new FeedSetup(name, options, (scope, sent, user, cancel) => make(scope).HandleAsync(new(user, sent.Room, sent.Entry), cancel))
+        AddMissed(name, options, (scope, sent, user, cancel) => make(scope).HandleAsync(new(user, sent.Room, sent.Entry), cancel));
+
+    private void AddMissed(string name, FeedOptions options, Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> handle) =>
+        Add(new FeedSetup(name, options, handle)
         {
             Recipients = (services, sent, cancel) => MissedMessages.ByWhomAsync(sent, journal.Names, services.GetRequiredService<IPresence>(), cancel),
             Wants = MissedMessages.MayConcernSomebody,
@@ -50,7 +53,8 @@ internal sealed class FeedFeature(NodeState node, ControllerRegistry controllers
         var feed = $"webhook-{name.ToLowerInvariant()}";
         if (options.Types.Any(type => type != WebhookBody.Missed))
             Add(new FeedSetup(feed, options.Feed, (_, happened, _, cancel) => sender.HandleAsync(happened, cancel)) { Wants = sender.Wants });
-        if (options.Types.Contains(WebhookBody.Missed)) AddMissed($"{feed}-missed", options.Feed, _ => sender);
+        if (options.Types.Contains(WebhookBody.Missed))
+            AddMissed($"{feed}-missed", options.Feed, (_, sent, user, cancel) => sender.HandleMissedAsync(sent, user, cancel));
     }
 
     public override void Configure(NodeContext context)

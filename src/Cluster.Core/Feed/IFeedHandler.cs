@@ -30,8 +30,18 @@ public sealed record FeedEvent(string Room, RoomEntry Entry)
     /// <summary>The same in every delivery of this event. It also serves as the idempotency key of a message that answers it.</summary>
     public Guid Id => IdFor("");
 
+    /// <summary>What <see cref="Entry"/> was made from; null if the application has made this object.</summary>
+    internal RoomEvent? Source { get; private init; }
+
+    /// <summary>Compares the public properties.</summary>
+    public bool Equals(FeedEvent? other) =>
+        other is not null && Room == other.Room && Entry == other.Entry && Conference == other.Conference;
+
+    /// <inheritdoc />
+    public override int GetHashCode() => HashCode.Combine(Room, Entry, Conference);
+
     internal static FeedEvent Of(string room, RoomItem item) =>
-        new(room, RoomEntry.From(item)) { Conference = ConferenceKey.Is(room) ? ConferenceEntry.From(item) : null };
+        new(room, RoomEntry.From(item)) { Conference = ConferenceKey.Is(room) ? ConferenceEntry.From(item) : null, Source = item.Event };
 
     /// <summary>The time is part of it, because a database that was restored gives the same sequence numbers to other events.</summary>
     internal Guid IdFor(string user)

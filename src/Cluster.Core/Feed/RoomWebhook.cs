@@ -4,7 +4,7 @@ using ActorCluster.Notifications;
 namespace ActorCluster.Feed;
 
 /// <summary>Posts each event to one receiver. Thread-safe.</summary>
-internal sealed class RoomWebhook(RoomWebhookOptions options) : IFeedHandler, IMissedMessageHandler
+internal sealed class RoomWebhook(RoomWebhookOptions options) : IFeedHandler
 {
     private readonly ImmutableArray<string> _types = options.Types;
 
@@ -12,7 +12,8 @@ internal sealed class RoomWebhook(RoomWebhookOptions options) : IFeedHandler, IM
 
     public Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel) => PostAsync(feedEvent.Id, WebhookBody.Of(feedEvent), cancel);
 
-    public Task HandleAsync(MissedMessage missed, CancellationToken cancel) => PostAsync(missed.Id, WebhookBody.Of(missed), cancel);
+    public Task HandleMissedAsync(FeedEvent sent, string recipient, CancellationToken cancel) =>
+        PostAsync(sent.IdFor(recipient), WebhookBody.Of(sent, recipient), cancel);
 
     private Task PostAsync(Guid id, string body, CancellationToken cancel) =>
         StandardWebhook.PostAsync(options.Url, options.Secrets, $"evt_{id:N}", body, DateTimeOffset.UtcNow, cancel);

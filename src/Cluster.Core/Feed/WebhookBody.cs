@@ -1,13 +1,17 @@
+using System.Buffers;
 using System.Collections.Immutable;
+using System.Globalization;
+using System.Text;
+using System.Text.Encodings.Web;
 using System.Text.Json;
-using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using ActorCluster.ChatRooms;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Feed;
 
 /// <summary>The JSON of a webhook request (docs/feed.md).</summary>
-internal static class WebhookBody
+internal static partial class WebhookBody
 {
     public const string Missed = "message.missed";
 
@@ -16,6 +20,8 @@ internal static class WebhookBody
         "message.sent", "message.edited", "message.deleted", "message.reacted", "message.pinned", Missed,
         "member.joined", "member.left", "room.created", "room.changed", "conference.changed",
     ];
+
+    private static readonly JsonWriterOptions s_json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static string TypeOf(FeedEvent happened) => happened.Entry.Kind switch
     {
@@ -30,45 +36,67 @@ internal static class WebhookBody
         _ => happened.Conference is null ? "room.changed" : "conference.changed",
     };
 
-    public static string Of(FeedEvent happened) => Envelope(TypeOf(happened), happened.Entry, DataOf(happened));
-
-    public static string Of(MissedMessage missed)
+    /// <param name="happened">An event that the feed has read.</param>
+    /// <param name="recipient">The user who has missed it; null to report the event itself.</param>
+    public static string Of(FeedEvent happened, string? recipient = null)
     {
-        var data = DataOf(new FeedEvent(missed.Room, missed.Message));
-        data["recipient"] = missed.User;
-        return Envelope(Missed, missed.Message, data);
+        var buffer = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(buffer, s_json))
+        {
+            json.WriteStartObject();
+            json.WriteString("type", recipient is null ? TypeOf(happened) : Missed);
+            json.WriteString("timestamp", happened.Entry.At.UtcDateTime);
+            json.WriteStartObject("data");
+            WriteData(json, happened);
+            if (recipient is not null) json.WriteString("recipient", recipient);
+            json.WriteEndObject();
+            json.WriteEndObject();
+        }
+        return Escapes().Replace(Encoding.UTF8.GetString(buffer.WrittenSpan), Unescaped);
     }
 
-    private static string Envelope(string type, RoomEntry entry, JsonObject data) =>
-        new JsonObject { ["type"] = type, ["timestamp"] = entry.At.UtcDateTime, ["data"] = data }.ToJsonString();
-
-    private static JsonObject DataOf(FeedEvent happened)
+    private static void WriteData(Utf8JsonWriter json, FeedEvent happened)
     {
-        var (entry, conference) = (happened.Entry, happened.Conference);
-        var data = new JsonObject { ["room"] = RoomOf(happened.Room), ["seq"] = entry.Seq, ["user"] = entry.User };
-        if (entry.Kind == RoomEntryKind.Said || entry.Text.Length > 0) data["text"] = entry.Text;
-        if (entry.IsSystem) data["system"] = true;
-        if (entry.Of > 0) data[entry.Kind == RoomEntryKind.Said ? "reply" : "of"] = entry.Of;
-        if (entry.IsOff) data[entry.Kind == RoomEntryKind.Said ? "deleted" : "off"] = true;
-        if (entry.Type.Length > 0) data["type"] = entry.Type;
-        if (entry.DataText.Length > 0) data["data"] = JsonNode.Parse(entry.DataText);
-        if (entry.Files.Count > 0) data["files"] = new JsonArray([.. entry.Files.Select(FileOf)]);
-        if (ActOf(happened) is { } act) data["act"] = JsonNamingPolicy.CamelCase.ConvertName(act);
-        if ((conference?.Whom ?? entry.Whom) is { Length: > 0 } whom) data["whom"] = whom;
-        return data;
+        var source = happened.Source!;
+        var facts = source.Describe();
+        WriteRoom(json, happened.Room);
+        json.WriteNumber("seq", happened.Entry.Seq);
+        json.WriteString("user", source.User);
+        // Several kinds of event share these types, and the act tells them apart.
+        if (facts.Act is null && TypeOf(happened) is "room.changed" or "conference.changed")
+            json.WriteString("act", source is DataSetEvent ? "setData" : source.Kind);
+        facts.Write(json);
     }
 
-    private static string? ActOf(FeedEvent happened) => happened switch
+    private static void WriteRoom(Utf8JsonWriter json, string room)
     {
-        { Entry.Kind: RoomEntryKind.DataSet } => "SetData",
-        { Entry.Kind: RoomEntryKind.Did, Conference: { } conference } => conference.Act?.ToString() ?? conference.Kind.ToString(),
-        _ => happened.Entry.Act?.ToString(),
-    };
+        var kind = RoomKey.KindOf(room);
+        json.WriteStartObject("room");
+        json.WriteString("kind", EnumNames.Of(kind));
+        if (kind == RoomKind.Direct)
+        {
+            json.WriteStartArray("users");
+            foreach (var user in RoomKey.PeopleOf(room)) json.WriteStringValue(user);
+            json.WriteEndArray();
+        }
+        else
+        {
+            json.WriteString("name", RoomKey.NameOf(room));
+        }
+        json.WriteEndObject();
+    }
 
-    private static JsonObject RoomOf(string room) => RoomKey.KindOf(room) is var kind && kind == RoomKind.Direct
-        ? new JsonObject { ["kind"] = "direct", ["users"] = new JsonArray([.. RoomKey.PeopleOf(room).Select(user => (JsonNode)user)]) }
-        : new JsonObject { ["kind"] = kind.ToString().ToLowerInvariant(), ["name"] = RoomKey.NameOf(room) };
+    /// <summary>
+    /// Even the relaxed encoder escapes emojis and some spaces, which would triple their size. Control characters and line separators
+    /// stay escaped.
+    /// </summary>
+    private static string Unescaped(Match escape) =>
+        escape.Groups[1] is { Success: true } hex
+        && int.Parse(hex.ValueSpan, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture) is >= 0xA0 and not (0x2028 or 0x2029) and var code
+            ? ((char)code).ToString()
+            : escape.Value;
 
-    private static JsonObject FileOf(MessageFile file) =>
-        new() { ["id"] = file.Id, ["name"] = file.Name, ["type"] = file.ContentType, ["bytes"] = file.Bytes };
+    /// <summary>An escaped backslash matches too, so that a "u" behind it begins no escape.</summary>
+    [GeneratedRegex(@"\\\\|\\u([0-9A-Fa-f]{4})")]
+    private static partial Regex Escapes();
 }

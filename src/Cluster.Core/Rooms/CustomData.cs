@@ -34,6 +34,15 @@ internal static class CustomData
 
     public static JsonElement? ValueOf(string data) => data.Length == 0 ? null : JsonElement.Parse(data);
 
+    /// <summary>Writes the fields <c>type</c> and <c>data</c>, each unless it is empty.</summary>
+    public static void Write(Utf8JsonWriter json, string type, string data)
+    {
+        if (type.Length > 0) json.WriteString("type"u8, type);
+        if (data.Length == 0) return;
+        json.WritePropertyName("data"u8);
+        json.WriteRawValue(data, skipInputValidation: true);
+    }
+
     public static Rejection? Validate(string type, string data)
     {
         ArgumentNullException.ThrowIfNull(type);

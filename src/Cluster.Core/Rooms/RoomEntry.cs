@@ -86,6 +86,24 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
 
     internal string DataText { get; init; } = "";
 
-    internal static RoomEntry From(RoomItem item) => item.Event.Describe(
-        new RoomEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), RoomEntryKind.Did, item.Event.User, ""));
+    internal static RoomEntry From(RoomItem item)
+    {
+        var facts = item.Event.Describe();
+        var text = facts.Kind == RoomEntryKind.Created ? "" : facts.Text ?? ""; // A new room's topic is in its RoomInfo.
+        return new RoomEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), facts.Kind, item.Event.User, text)
+        {
+            Of = facts.Reply > 0 ? facts.Reply : facts.Of,
+            IsOff = facts.IsOff || facts.IsDeleted,
+            Act = facts.Act as RoomAct?,
+            Whom = facts.Act is null or RoomAct ? facts.Whom : "", // The acts of a conference are in its own entries.
+            Type = facts.Type,
+            DataText = facts.Data,
+            IsEdited = facts.IsEdited,
+            Files = ListOf(facts.Files, MessageFile.Of),
+            Reactions = ListOf(facts.Reactions, reaction => new MessageReaction(reaction.Emoji, new ValueList<string>(reaction.Users))),
+        };
+    }
+
+    private static ValueList<TShown> ListOf<T, TShown>(IReadOnlyList<T> items, Func<T, TShown> show) =>
+        items.Count == 0 ? ValueList<TShown>.Empty : new([.. items.Select(show)]);
 }

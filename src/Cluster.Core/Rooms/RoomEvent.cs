@@ -1,5 +1,3 @@
-using ActorCluster.ChatRooms;
-
 namespace ActorCluster.Rooms;
 
 /// <summary>What happened in a room: one row of its journal, whose position there is its sequence number.</summary>
@@ -14,6 +12,6 @@ internal abstract record RoomEvent(string User)
     /// <summary>Whether a user is no member any more after it.</summary>
     public virtual bool EndsMembershipOf(string user) => false;
 
-    /// <summary>Adds its own fields to the entry that programs read.</summary>
-    public virtual RoomEntry Describe(RoomEntry entry) => entry;
+    /// <summary>Its one description, for programs, clients, webhooks and the user export.</summary>
+    public abstract EventFacts Describe();
 }

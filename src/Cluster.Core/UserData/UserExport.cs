@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using ActorCluster.ChatRooms;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -25,7 +24,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
         {
             foreach (var file in files)
             {
-                await using var entry = zip.CreateEntry(PathOf(file), CompressionLevel.NoCompression).Open();
+                await using var entry = zip.CreateEntry(ExportJson.PathOf(file), CompressionLevel.NoCompression).Open();
                 for (var piece = 0; await journal.Files.ReadAsync(file.Id, piece).ConfigureAwait(false) is { } bytes; piece++)
                     await entry.WriteAsync(bytes, cancel).ConfigureAwait(false);
             }
@@ -34,28 +33,11 @@ internal sealed class UserExport(string user, RoomJournal journal)
         await zip.DisposeAsync().ConfigureAwait(false);
     }
 
-    /// <summary>The name must be one on every system.</summary>
-    private static string PathOf(RoomFile file) => $"files/{file.Id}/{string.Concat(file.Name.Select(c => "<>:\"|?*".Contains(c) ? '_' : c))}";
-
     private static async Task AddAsync(ZipArchive zip, string name, Func<Utf8JsonWriter, Task> write)
     {
         await using var entry = zip.CreateEntry(name).Open();
         await using var json = new Utf8JsonWriter(entry, s_readable);
         await write(json).ConfigureAwait(false);
-    }
-
-    private static void WriteTexts(Utf8JsonWriter json, string name, IEnumerable<string> texts)
-    {
-        json.WriteStartArray(name);
-        foreach (var text in texts) json.WriteStringValue(text);
-        json.WriteEndArray();
-    }
-
-    private void WriteRoom(Utf8JsonWriter json, string room)
-    {
-        var kind = RoomKey.KindOf(room);
-        var field = kind switch { RoomKind.Private => "private", RoomKind.Direct => "direct", RoomKind.Conference => "conference", _ => "room" };
-        json.WriteString(field, kind == RoomKind.Direct ? RoomKey.OtherOf(room, user) : RoomKey.NameOf(room));
     }
 
     private async Task WriteProfileAsync(Utf8JsonWriter json)
@@ -80,7 +62,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
             foreach (var room in rooms)
             {
                 json.WriteStartObject();
-                WriteRoom(json, room.Room);
+                ExportJson.WriteRoom(json, room.Room, user);
                 json.WriteString("title", room.Title);
                 json.WriteString("role", room.Since > 0 ? $"{room.Role}" : "Invited");
                 json.WriteEndObject();
@@ -98,38 +80,13 @@ internal sealed class UserExport(string user, RoomJournal journal)
         json.WriteStartArray();
         while (await rows.NextAsync(position, journal.OldestTicks()).ConfigureAwait(false) is var (found, reached))
         {
-            foreach (var row in found.Where(row => row.Stored.Event.User == user)) WriteEvent(json, row);
+            foreach (var row in found.Where(row => row.Stored.Event.User == user))
+                ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq));
             await json.FlushAsync(cancel).ConfigureAwait(false);
             cancel.ThrowIfCancellationRequested();
             position = reached;
         }
 
         json.WriteEndArray();
-    }
-
-    private void WriteEvent(Utf8JsonWriter json, UserRow row)
-    {
-        var happened = row.Stored.Event;
-        var entry = RoomEntry.From(row.Stored.ToItem(row.Seq));
-        json.WriteStartObject();
-        WriteRoom(json, row.Room);
-        json.WriteNumber("seq", row.Seq);
-        json.WriteString("at", entry.At);
-        json.WriteString("kind", happened.Kind);
-        if (entry.Act is { } act) json.WriteString("act", $"{act}");
-        if (entry.Whom.Length > 0) json.WriteString("whom", entry.Whom);
-        if (happened is CreatedEvent { Title.Length: > 0 } titled) json.WriteString("title", titled.Title);
-        if (entry.Of > 0) json.WriteNumber("of", entry.Of);
-        if (entry.IsOff) json.WriteBoolean(happened is SaidEvent ? "deleted" : "off", true);
-        if ((happened is CreatedEvent created ? created.Topic : entry.Text) is { Length: > 0 } text) json.WriteString("text", text);
-        if (entry.Type.Length > 0) json.WriteString("type", entry.Type);
-        if (entry.DataText.Length > 0)
-        {
-            json.WritePropertyName("data");
-            json.WriteRawValue(entry.DataText);
-        }
-
-        if (happened is SaidEvent { Files.Count: > 0 } said) WriteTexts(json, "files", said.Files.Select(PathOf));
-        json.WriteEndObject();
     }
 }

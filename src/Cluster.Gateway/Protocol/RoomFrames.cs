@@ -8,38 +8,6 @@ namespace ActorCluster.Gateway;
 /// <summary>What the server's frames say of rooms (docs/client-protocol.md).</summary>
 internal static class RoomFrames
 {
-    /// <summary>The fields of an item beside who did it and when.</summary>
-    public static void WriteItem(Utf8JsonWriter w, RoomItem item)
-    {
-        switch (item.Event)
-        {
-            case CreatedEvent created:
-                if (created.Topic.Length > 0) w.WriteString("text", created.Topic);
-                WriteData(w, created.Type, created.Data);
-                break;
-            case DataSetEvent set:
-                WriteData(w, set.Type, set.Data);
-                break;
-            case SaidEvent said:
-                WriteMessage(w, said);
-                break;
-            case EditedEvent edited:
-                w.WriteNumber("of", edited.Of);
-                if (edited.Text is { } text) w.WriteString("text", text);
-                WriteData(w, "", edited.Data);
-                break;
-            case ManagedEvent managed:
-                w.WriteString("act", ConferenceFields.NameOf(managed.Act.ToString()));
-                if (managed.Whom.Length > 0) w.WriteString("whom", managed.Whom);
-                if (managed.Act is RoomAct.Title or RoomAct.Topic) w.WriteString("text", managed.Text);
-                if (managed.Act is RoomAct.Remove or RoomAct.Ban && item.MembersAfter is { } members) w.WriteNumber("members", members); // Who was invited only is none fewer.
-                break;
-            default:
-                WriteEntry(w, RoomEntry.From(item));
-                break;
-        }
-    }
-
     /// <summary>What somebody calls a room: a conversation by the other one's name.</summary>
     public static string AddressFor(string user, string room) => RoomKey.KindOf(room) == RoomKind.Direct ? RoomKey.DirectOf(RoomKey.OtherOf(room, user)) : room;
 
@@ -98,25 +66,9 @@ internal static class RoomFrames
         w.WriteString("title", room.Title);
         w.WriteString("topic", room.Topic);
         w.WriteString("type", room.Type);
-        WriteData(w, "", room.DataText);
+        CustomData.Write(w, "", room.DataText);
         w.WriteNumber("members", room.Members);
         w.WriteNumber("head", room.Head);
-    }
-
-    private static void WriteData(Utf8JsonWriter w, string type, string data)
-    {
-        if (type.Length > 0) w.WriteString("type", type);
-        if (data.Length == 0) return;
-        w.WritePropertyName("data");
-        w.WriteRawValue(data, skipInputValidation: true);
-    }
-
-    /// <summary>An event without a format of its own has the fields of its entry.</summary>
-    private static void WriteEntry(Utf8JsonWriter w, RoomEntry entry)
-    {
-        if (entry.Of > 0) w.WriteNumber("of", entry.Of);
-        if (entry.Text.Length > 0) w.WriteString("text", entry.Text);
-        if (entry.IsOff) w.WriteBoolean("off", true);
     }
 
     private static void WriteFound(Utf8JsonWriter w, IEnumerable<(string Room, RoomItem Item)> found)
@@ -139,7 +91,7 @@ internal static class RoomFrames
         w.WriteStartObject();
         ServerFrames.WriteAddress(w, AddressFor(user, room.Room));
         if (room.Title.Length > 0) w.WriteString("title", room.Title);
-        WriteData(w, room.Type, "");
+        CustomData.Write(w, room.Type, "");
         if (room.Since == 0) w.WriteBoolean("invited", true);
         else
         {
@@ -151,41 +103,6 @@ internal static class RoomFrames
         }
         w.WriteNumber("head", room.Head);
         w.WriteNumber("at", room.At.ToUnixTimeMilliseconds());
-        w.WriteEndObject();
-    }
-
-    private static void WriteFiles(Utf8JsonWriter w, IReadOnlyList<RoomFile> files)
-    {
-        w.WriteStartArray("files");
-        foreach (var (id, name, type, bytes) in files)
-        {
-            w.WriteStartObject();
-            w.WriteString("id", id);
-            w.WriteString("name", name);
-            w.WriteString("type", type);
-            w.WriteNumber("bytes", bytes);
-            w.WriteEndObject();
-        }
-        w.WriteEndArray();
-    }
-
-    private static void WriteMessage(Utf8JsonWriter w, SaidEvent said)
-    {
-        w.WriteString("text", said.Text);
-        if (said.User.Length == 0) w.WriteBoolean("system", true);
-        WriteData(w, said.Type, said.Data);
-        if (said.Reply > 0) w.WriteNumber("reply", said.Reply);
-        if (said.IsDeleted) w.WriteBoolean("deleted", true);
-        else if (said.EditedBy > 0) w.WriteBoolean("edited", true);
-        if (said.Files.Count > 0) WriteFiles(w, said.Files);
-        if (said.Reactions.Count == 0) return;
-        w.WriteStartObject("reactions");
-        foreach (var (emoji, users) in said.Reactions)
-        {
-            w.WriteStartArray(emoji);
-            foreach (var user in users) w.WriteStringValue(user);
-            w.WriteEndArray();
-        }
         w.WriteEndObject();
     }
 }

@@ -3,7 +3,6 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Conferences;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
@@ -156,8 +155,10 @@ internal static class ServerFrames
         w.WriteNumber("seq", item.Seq);
         w.WriteString("kind", item.Event.Kind);
         w.WriteString("user", item.Event.User);
-        if (item.Event is ConferenceEvent happened) ConferenceFrames.WriteItem(w, happened);
-        else RoomFrames.WriteItem(w, item);
+        item.Event.Describe().Write(w);
+        // The count is unchanged if the user was only invited.
+        if (item is { Event: ManagedEvent { Act: RoomAct.Remove or RoomAct.Ban }, MembersAfter: { } members })
+            w.WriteNumber("members", members);
         w.WriteNumber("at", item.AtUnixMs);
     });
 

@@ -37,5 +37,7 @@ public sealed class ReleasedWireTests
     private sealed record Unregistered() : RoomEvent("ann")
     {
         public override string Kind => "unregistered";
+
+        public override EventFacts Describe() => new(ActorCluster.ChatRooms.RoomEntryKind.Did);
     }
 }

@@ -18,7 +18,7 @@ internal sealed record BlockedEvent(string User, bool IsOff) : RoomEvent(User)
 {
     public override string Kind => "blocked";
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Blocked, IsOff = IsOff };
+    public override EventFacts Describe() => new(RoomEntryKind.Blocked) { IsOff = IsOff };
 }
 
 internal sealed class BlockCodec : IRoomCodec

@@ -66,7 +66,8 @@ internal sealed record CreatedEvent(string User) : RoomEvent(User)
 
     public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Created, Type = Type, DataText = Data };
+    public override EventFacts Describe() =>
+        new(RoomEntryKind.Created) { Title = Title, Text = Topic.Length > 0 ? Topic : null, Type = Type, Data = Data };
 }
 
 internal sealed class CreateCodec : IRoomCodec

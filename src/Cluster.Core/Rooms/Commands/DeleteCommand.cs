@@ -20,7 +20,7 @@ internal sealed record DeletedEvent(string User, long Of) : ChangedEvent(User, O
     public override SaidEvent Apply(SaidEvent message, long seq) =>
         message with { Text = "", Type = "", Data = "", IsDeleted = true, Reactions = [], Files = [] };
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Deleted, Of = Of };
+    public override EventFacts Describe() => new(RoomEntryKind.Deleted) { Of = Of };
 }
 
 internal sealed class DeleteCodec : IRoomCodec

@@ -44,8 +44,7 @@ internal sealed record EditedEvent(string User, long Of, string? Text) : Changed
     public override SaidEvent Apply(SaidEvent message, long seq) =>
         Text is null || message.IsDeleted || message.EditedBy > seq ? message : message with { Text = Text, Data = Data, EditedBy = seq };
 
-    public override RoomEntry Describe(RoomEntry entry) =>
-        entry with { Kind = RoomEntryKind.Edited, Of = Of, Text = Text ?? "", DataText = Data };
+    public override EventFacts Describe() => new(RoomEntryKind.Edited) { Of = Of, Text = Text, Data = Data };
 }
 
 internal sealed class EditCodec : IRoomCodec

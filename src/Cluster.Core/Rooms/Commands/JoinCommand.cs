@@ -35,7 +35,7 @@ internal sealed record JoinedEvent(string User) : RoomEvent(User)
 
     public override string Kind => "joined";
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Joined };
+    public override EventFacts Describe() => new(RoomEntryKind.Joined);
 }
 
 internal sealed class JoinCodec : IRoomCodec

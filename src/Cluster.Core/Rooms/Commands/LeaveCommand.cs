@@ -20,7 +20,7 @@ internal sealed record LeftEvent(string User) : RoomEvent(User)
 
     public override bool EndsMembershipOf(string user) => user == User;
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.Left };
+    public override EventFacts Describe() => new(RoomEntryKind.Left);
 }
 
 internal sealed class LeaveCodec : IRoomCodec

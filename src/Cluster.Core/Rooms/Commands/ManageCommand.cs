@@ -36,7 +36,8 @@ internal sealed record ManagedEvent(string User, RoomAct Act, string Whom, strin
 
     public override bool EndsMembershipOf(string user) => Act is RoomAct.Remove or RoomAct.Ban && user == Whom;
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with { Act = Act, Whom = Whom, Text = Text };
+    public override EventFacts Describe() =>
+        new(RoomEntryKind.Did) { Act = Act, Whom = Whom, Text = Act is RoomAct.Title or RoomAct.Topic ? Text : null };
 }
 
 internal sealed class ManageCodec : IRoomCodec

@@ -77,19 +77,17 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
     public override int TextLength =>
         Text.Length + Type.Length + Data.Length + (Files.Count == 0 ? 0 : Files.Sum(file => file.Id.Length + file.Name.Length + file.Type.Length));
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with
+    public override EventFacts Describe() => new(RoomEntryKind.Said)
     {
-        Kind = RoomEntryKind.Said,
         Text = Text,
-        Of = Reply,
-        IsOff = IsDeleted,
-        IsEdited = EditedBy > 0 && !IsDeleted,
+        IsSystem = User.Length == 0,
         Type = Type,
-        DataText = Data,
-        Files = Files.Count == 0 ? entry.Files : new ValueList<MessageFile>([.. Files.Select(MessageFile.Of)]),
-        Reactions = Reactions.Count == 0
-            ? entry.Reactions
-            : new ValueList<MessageReaction>([.. Reactions.Select(r => new MessageReaction(r.Emoji, new ValueList<string>(r.Users)))]),
+        Data = Data,
+        Reply = Reply,
+        IsDeleted = IsDeleted,
+        IsEdited = EditedBy > 0 && !IsDeleted,
+        Files = Files,
+        Reactions = Reactions,
     };
 }
 

@@ -23,7 +23,7 @@ internal sealed record DataSetEvent(string User, string Type, string Data) : Roo
 
     public override int TextLength => Type.Length + Data.Length;
 
-    public override RoomEntry Describe(RoomEntry entry) => entry with { Kind = RoomEntryKind.DataSet, Type = Type, DataText = Data };
+    public override EventFacts Describe() => new(RoomEntryKind.DataSet) { Type = Type, Data = Data };
 }
 
 internal sealed class SetDataCodec : IRoomCodec

@@ -1,0 +1,30 @@
+using System.Text.Json;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Conferences;
+
+/// <summary>The JSON fields that the events and the state of a conference share.</summary>
+internal static class ConferenceJson
+{
+    public static void WritePlan(Utf8JsonWriter json, ConferencePlan plan)
+    {
+        if (plan.Starts is { } starts) json.WriteNumber("starts", starts.ToUnixTimeMilliseconds());
+        if (plan.Expected > 0) json.WriteNumber("expected", plan.Expected);
+        json.WriteNumber("peopleMax", plan.PeopleMax);
+        json.WriteBoolean("lobby", plan.HasLobby);
+        WriteMedia(json, plan.Media);
+    }
+
+    public static void WritePlace(Utf8JsonWriter json, MediaPlace place)
+    {
+        if (place.Life != 0) json.WriteString("node", place.Node);
+    }
+
+    public static void WriteMedia(Utf8JsonWriter json, MediaKinds media)
+    {
+        json.WriteStartArray("media");
+        foreach (var kind in (ReadOnlySpan<MediaKinds>)[MediaKinds.Audio, MediaKinds.Camera, MediaKinds.Screen])
+            if ((media & kind) != 0) json.WriteStringValue(EnumNames.Of(kind));
+        json.WriteEndArray();
+    }
+}

@@ -1,0 +1,40 @@
+using System.Text.Json;
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.UserData;
+
+/// <summary>How a user's export names rooms, files and events (docs/user-data.md).</summary>
+internal static class ExportJson
+{
+    /// <summary>Where a file lies in the export. The name must be legal on every system.</summary>
+    public static string PathOf(RoomFile file) => $"files/{file.Id}/{string.Concat(file.Name.Select(c => "<>:\"|?*".Contains(c) ? '_' : c))}";
+
+    public static void WriteRoom(Utf8JsonWriter json, string room, string user)
+    {
+        var kind = RoomKey.KindOf(room);
+        var field = kind == RoomKind.Public ? "room" : EnumNames.Of(kind);
+        json.WriteString(field, kind == RoomKind.Direct ? RoomKey.OtherOf(room, user) : RoomKey.NameOf(room));
+    }
+
+    /// <summary>Unlike in an item, an act has a capital letter, a reply is also in <c>of</c>, and <c>files</c> lists paths.</summary>
+    public static void WriteEvent(Utf8JsonWriter json, string room, RoomItem item)
+    {
+        var facts = item.Event.Describe();
+        json.WriteStartObject();
+        WriteRoom(json, room, item.Event.User);
+        json.WriteNumber("seq", item.Seq);
+        json.WriteString("at", DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs));
+        json.WriteString("kind", item.Event.Kind);
+        if (facts.Act is { } act) json.WriteString("act", act.ToString());
+        (facts with { Act = null, Of = facts.Reply > 0 ? facts.Reply : facts.Of, Files = [] }).Write(json);
+        if (facts.Files.Count > 0)
+        {
+            json.WriteStartArray("files");
+            foreach (var file in facts.Files) json.WriteStringValue(PathOf(file));
+            json.WriteEndArray();
+            facts.WriteFiles(json, "attachments");
+        }
+        json.WriteEndObject();
+    }
+}
