@@ -68,7 +68,7 @@ project readers/Manual "$(ours Gateway SignalR)
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/build/package/README.md" >readers/Manual/Program.cs
 awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
-  "$root"/docs/{controllers,users,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences}.md
+  "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences}.md
 for example in existing-cluster moderation shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
 done

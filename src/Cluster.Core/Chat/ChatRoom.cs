@@ -66,6 +66,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         ManageCommand manage when manage.IsAdmin && _createdBy is not null => Manage(manage, RoomRole.Owner),
         DeleteCommand delete when delete.IsAdmin && _createdBy is not null => Change(delete, new RoomMember(delete.User, 0, RoomRole.Owner)),
         ReactCommand { IsAdmin: true, IsOff: true } react when _createdBy is not null => Change(react, new RoomMember(react.User, 0, RoomRole.Owner)),
+        PinCommand { IsAdmin: true } pin when _createdBy is not null && JoinedSeq(pin.User) == 0 =>
+            _isClosed ? RoomRefusal.Closed : Change(pin, new RoomMember(pin.User, 0, RoomRole.Owner)),
         SayCommand { IsSystem: true } say when _createdBy is not null => _isClosed ? RoomRefusal.Closed : say.ToEvent(),
         SetDataCommand set when _createdBy is not null && MaySetData(set) => new DataSetEvent(set.User, set.Type, set.Data),
         _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,

@@ -14,6 +14,14 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
     private int _running;
     private long _reportAt;
 
+    /// <summary>A container that cannot say so is asked for the service, since a rule that is overlooked would allow everything.</summary>
+    public static bool IsRegistered<T>(IServiceProvider services)
+    {
+        if (services.GetService<IServiceProviderIsService>() is { } registry) return registry.IsService(typeof(T));
+        using var scope = services.CreateScope();
+        return scope.ServiceProvider.GetService<T>() is not null;
+    }
+
     /// <summary>True at most once in ten seconds, so that code which fails for every message does not flood the log.</summary>
     public bool IsTimeToReport()
     {

@@ -17,5 +17,6 @@ internal sealed record Caller(string User, ClaimsPrincipal? Principal = null)
     /// <summary>The link by which the caller has come; null for a user of the application.</summary>
     public GuestLink? Guest { get; init; }
 
-    public bool IsAdmin { get; } = Principal?.IsInRole("admin") == true;
+    /// <summary>The caller is an administrator of the request's room. The dispatcher sets it.</summary>
+    public bool IsAdmin { get; init; }
 }

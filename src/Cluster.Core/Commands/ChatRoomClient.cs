@@ -121,7 +121,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         Calls.SendAsync("", new RoomInfoRequest(Calls.KeyOf(room)), cancel);
 
     public Task<IReadOnlyList<RoomInfo>> ListAsync(string after = "", int limit = 100, CancellationToken cancel = default) =>
-        Calls.SendAsync("", new AllRoomsRequest(after, limit), cancel);
+        RoomsAsync(Calls.SendAsync("", new AllRoomsRequest(after, limit), cancel));
 
     public async Task<IReadOnlyList<RoomEntry>> HistoryBeforeAsync(
         string room, long before = long.MaxValue, int limit = 100, CancellationToken cancel = default)
@@ -192,6 +192,8 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         Calls.SendAsync(ChatNames.User(user), new BlockedUsersRequest(), cancel);
 
     public void Dispose() => _reads.Dispose();
+
+    private static async Task<IReadOnlyList<RoomInfo>> RoomsAsync(Task<DirectoryPage> page) => (await page.ConfigureAwait(false)).Rooms;
 
     private Task<RoomReply> CommandAsync(string room, RoomCommand command, CancellationToken cancel) =>
         Calls.CommandAsync(Calls.KeyOf(room), command, once: null, cancel);

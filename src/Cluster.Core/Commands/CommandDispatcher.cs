@@ -1,19 +1,19 @@
-using System.Security.Claims;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>The application's rule in front of what rooms decide. Returns why a user may not do something, or null.</summary>
-internal delegate ValueTask<string?> CommandPolicy(ClaimsPrincipal user, CommandIntent intent, string room);
-
 /// <summary>Takes each request through validation, policy, rate limits and filters to its handler. It knows no transport. Thread-safe.</summary>
 internal sealed class CommandDispatcher(IChatHost host)
 {
+    private readonly CallOrder<(string User, string Room)> _order = new();
+    private readonly StateEffects _effects = new(host);
+
     public IMediaCalls? Media { get; init; }
 
-    public CommandPolicy? Policy { get; init; }
+    /// <summary>Null if the application has no policy.</summary>
+    public Authorizer? Authorizer { get; init; }
 
     /// <summary>Clients may read the directory of public rooms.</summary>
     public bool ListsRooms { get; init; }
@@ -29,29 +29,72 @@ internal sealed class CommandDispatcher(IChatHost host)
     /// <summary>Null if the application has none. The transport resolves names with it before it builds a request.</summary>
     public UserLookup? Users { get; init => field = value is { IsUsed: true } ? value : null; }
 
-    /// <summary>Unless there is an asynchronous policy or a filter, a command takes its place in the room's order before this returns.</summary>
+    /// <summary>A user's requests reach a room in the order of these calls, however long the policy and the filters take.</summary>
     /// <exception cref="HostException">The cluster did not answer; the kind says whether the request may have taken effect.</exception>
     public ValueTask<Result<T>> DispatchAsync<T>(Caller caller, Request<T> request)
     {
         if (request.Validate(caller) is { } invalid) return new(invalid);
 
         // Not an async method: each call that waits for a commit would keep one more state machine alive.
-        return Policy is not null && !caller.IsTrusted && request is { Intent: { } intent, Room: { } room }
-            ? AskPolicyAsync(Policy(caller.Principal!, intent, room), caller, request)
-            : Handle(caller, request);
+        if (caller.Principal is not { } user) return Handle(caller, request);
+        if (Authorizer is not null) return new(AuthorizeAndHandleAsync(caller, request));
+        return Handle(request.FavoursAdmins && Authorizer.HasAdminRole(user) ? caller with { IsAdmin = true } : caller, request);
     }
 
-    private async ValueTask<Result<T>> AskPolicyAsync<T>(ValueTask<string?> verdict, Caller caller, Request<T> request) =>
-        await verdict.ConfigureAwait(false) is { } why
-            ? new Rejection(nameof(RoomRefusal.NotAllowed), why)
-            : await Handle(caller, request).ConfigureAwait(false);
+    /// <summary>Asks only the policy, for something that a transport goes on doing. Null if it is allowed.</summary>
+    /// <exception cref="HostException">The policy has failed.</exception>
+    public async ValueTask<Rejection?> AuthorizeAsync(Caller caller, RoomEffects effects, string room) =>
+        Authorizer is null || caller.IsTrusted
+            ? null
+            : (await Authorizer.DecideAsync(caller, effects, room, asksForAdmin: false).ConfigureAwait(false)).Rejection;
+
+    private async Task<Result<T>> AuthorizeAndHandleAsync<T>(Caller caller, Request<T> request)
+    {
+        ValueTask<Result<T>> running;
+        using (var turn = request.Room is null ? null : _order.Enter((caller.User, request.Room)))
+        {
+            var deciding = DecideAsync(caller, request);
+            if (turn is not null) await turn.Ready.ConfigureAwait(false);
+            var (isAdmin, rejection) = await deciding.ConfigureAwait(false);
+            running = rejection is null ? Handle(caller with { IsAdmin = isAdmin }, request)
+                : request is RoomRequest { After: not IRoomHost.Unordered } retryable
+                    ? new((Task<Result<T>>)(object)RejectAsync(caller, retryable, rejection))
+                : new(rejection);
+        }
+
+        return await running.ConfigureAwait(false);
+    }
+
+    private async Task<Result<bool>> DecideAsync(Caller caller, Request request)
+    {
+        var effects = await _effects.OfAsync(caller, request).ConfigureAwait(false);
+        return await Authorizer!.DecideAsync(caller, effects, request.Room, request.FavoursAdmins).ConfigureAwait(false);
+    }
+
+    /// <summary>The policy may have allowed an earlier attempt of the command, as a quota does that this very command has used up.</summary>
+    private async Task<Result<RoomReply>> RejectAsync(Caller caller, RoomRequest request, Rejection rejection)
+    {
+        var result = await request.RejectAsync(ContextOf(caller), rejection).ConfigureAwait(false);
+        if (result.Rejection is not null || !request.Effects.HasFlag(RoomEffects.Read)) return result;
+
+        // The reply opens a subscription, so it must say whether the user is still a member, and the user must still be allowed to read.
+        return await AuthorizeAsync(caller, RoomEffects.Read, request.Room!).ConfigureAwait(false)
+            ?? await request.HandleAsync(ContextOf(caller)).ConfigureAwait(false);
+    }
+
+    private RequestContext ContextOf(Caller caller) => new(caller, host, Media, Users)
+    {
+        Authorizer = caller.IsTrusted ? null : Authorizer,
+        ListsRooms = ListsRooms,
+        GuestLinks = GuestLinks,
+    };
 
     private ValueTask<Result<T>> Handle<T>(Caller caller, Request<T> request)
     {
         if (!caller.IsTrusted && request.Cost != RateCost.None && !host.TryAdmit()) return new(Rejections.Overloaded());
         var cost = caller.IsTrusted || Limits is null ? RateCost.None : request.Cost;
         if (cost != RateCost.None && Limits!.Count(caller.User, request.Room, cost) is { } busy) return new(busy);
-        var running = Run(request, new RequestContext(caller, host, Media, Users) { Policy = Policy, ListsRooms = ListsRooms, GuestLinks = GuestLinks });
+        var running = Run(request, ContextOf(caller));
         return new(cost == RateCost.IfStored && Limits!.LimitsUsers ? ChargeAsync(caller.User, running) : running);
     }
 

@@ -9,6 +9,10 @@ namespace ActorCluster.Commands;
 /// <param name="Until">When it expires; null for the default.</param>
 internal sealed record GuestLinkRequest(string Room, DateTimeOffset? Until) : Request<(string Token, DateTimeOffset Expires)>(Room)
 {
+    public override RoomEffects Effects => RoomEffects.Moderate;
+
+    public override bool FavoursAdmins => true;
+
     public override async Task<Result<(string Token, DateTimeOffset Expires)>> HandleAsync(RequestContext context)
     {
         if (context.GuestLinks is not { } links) return new Rejection("NoGuests", "This server admits no guests (AllowsGuests).");

@@ -7,8 +7,11 @@ namespace ActorCluster.Commands;
 /// <param name="Room">The key of the room that it concerns; null for none.</param>
 internal abstract record Request(string? Room)
 {
-    /// <summary>What the application's policy is asked about; null for nothing.</summary>
-    public virtual CommandIntent? Intent => null;
+    /// <summary>What the application's policy is asked about, for <see cref="Room"/>.</summary>
+    public virtual RoomEffects Effects => Room is null ? RoomEffects.None : RoomEffects.Read;
+
+    /// <summary>Whether the outcome depends on <see cref="Caller.IsAdmin"/>.</summary>
+    public virtual bool FavoursAdmins => false;
 
     public virtual RateCost Cost => RateCost.None;
 
@@ -31,14 +34,19 @@ internal abstract record Request<TResult>(string? Room) : Request(Room)
 /// <param name="Users">The application's directory; null if it has none.</param>
 internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IMediaCalls? Media, UserLookup? Users)
 {
-    /// <summary>For a handler that asks the policy about several rooms; null for none.</summary>
-    public CommandPolicy? Policy { get; init; }
+    /// <summary>Null if the application has no policy, or is itself the caller.</summary>
+    public Authorizer? Authorizer { get; init; }
 
     /// <inheritdoc cref="CommandDispatcher.ListsRooms" />
     public bool ListsRooms { get; init; }
 
     /// <inheritdoc cref="CommandDispatcher.GuestLinks" />
     public GuestLinks? GuestLinks { get; init; }
+
+    /// <summary>For a handler that spans rooms: those of them in which the policy allows the caller these effects.</summary>
+    /// <exception cref="HostException">The policy has failed.</exception>
+    public async Task<IReadOnlySet<string>> AllowedAsync(RoomEffects effects, IEnumerable<string> rooms) =>
+        Authorizer is null ? rooms.ToHashSet() : await Authorizer.AllowedAsync(Caller, effects, rooms).ConfigureAwait(false);
 }
 
 /// <summary>A value, or why there is none.</summary>

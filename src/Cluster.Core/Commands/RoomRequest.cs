@@ -24,14 +24,16 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     /// <summary>The caller runs no code of the application's after the answer, and never blocks.</summary>
     public bool ContinuesInline { get; init; }
 
-    public override CommandIntent? Intent => Command.Intent;
+    public override RoomEffects Effects => Command.Effects;
+
+    public override bool FavoursAdmins => Effects != RoomEffects.None && Command is not (SayCommand or EditCommand);
 
     /// <summary>Nobody must wait to leave, or to protect themselves or a conference.</summary>
     public override RateCost Cost => Command switch
     {
         LeaveCommand or ConferenceCommand.Do { Act: ConferenceAct.Mute or ConferenceAct.Remove or ConferenceAct.Lock or ConferenceAct.End } => RateCost.None,
         JoinCommand => RateCost.IfStored,
-        _ => Intent == CommandIntent.Speak ? RateCost.Message : RateCost.Change,
+        _ => Effects.HasFlag(RoomEffects.Speak) ? RateCost.Message : RateCost.Change,
     };
 
     /// <summary>Whether a reply means that the caller's own list of rooms has changed.</summary>
@@ -63,6 +65,18 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
         if (hides && !await context.Host.HideAsync(Room!, Command.User, reply.Head).ConfigureAwait(false)) return Rejections.DatabaseUnavailable();
         context.Host.Notice(Command.User);
         return Result.Of(reply);
+    }
+
+    /// <summary>
+    /// Rejects the command, unless an earlier attempt of it has taken effect: then the result is that attempt's. Only the room knows
+    /// that, and the client's next command waits until the room has seen this id.
+    /// </summary>
+    public async Task<Result<RoomReply>> RejectAsync(RequestContext context, Rejection rejection)
+    {
+        if (rejection.RetryAfterMs is not null) return rejection;
+        var standIn = new FilteredCommand(Command.User) { MarkAsSent = Command.Fingerprint };
+        var result = await (this with { Command = standIn }).HandleAsync(context).ConfigureAwait(false);
+        return result is { Rejection.Code: NotSupported } or { Value.Refusal: RoomRefusal.Filtered } ? rejection : result;
     }
 
     private static string? InviteeOf(RoomCommand command) => command switch

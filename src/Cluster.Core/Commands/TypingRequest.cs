@@ -1,8 +1,12 @@
+using ActorCluster.Rooms;
+
 namespace ActorCluster.Commands;
 
 /// <summary>Tells a room's subscribers that the caller is typing. The room drops it unless the caller is a member, and it may get lost.</summary>
 internal sealed record TypingRequest(string Room) : Request<Nothing>(Room)
 {
+    public override RoomEffects Effects => RoomEffects.Speak;
+
     public override Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
         context.Host.Type(Room!, context.Caller.User);

@@ -6,7 +6,7 @@ namespace ActorCluster.Commands;
 /// <summary>Asks whether the caller may upload a file to a room. Returns the file's name as it will be stored.</summary>
 internal sealed record UploadRequest(string Room, string Name, long Bytes) : Request<string>(Room)
 {
-    public override CommandIntent? Intent => CommandIntent.Speak;
+    public override RoomEffects Effects => RoomEffects.Speak;
 
     public override Rejection? Validate(Caller caller) =>
         FileName.Of(Name) is null

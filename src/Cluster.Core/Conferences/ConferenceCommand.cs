@@ -15,7 +15,7 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
         /// <inheritdoc />
         public override uint Mark => MarkOf("schedule");
 
-        public override CommandIntent? Intent => CommandIntent.Create;
+        public override RoomEffects Effects => RoomEffects.Create | RoomEffects.Read;
 
         public override Rejection? Validate(RoomKind kind) => Plan.Fault() is { } fault ? Rejection.Invalid("plan", fault) : null;
     }
@@ -40,6 +40,14 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
         public override uint Mark => MarkOf("do", whom: Whom, number: ((long)Act << 8) + (long)Sends);
 
         public override int TextLength => Whom.Length;
+
+        public override RoomEffects Effects => Act switch
+        {
+            ConferenceAct.Invite => RoomEffects.Invite,
+            ConferenceAct.Unmute or ConferenceAct.Hand or ConferenceAct.Send => RoomEffects.None,
+            ConferenceAct.Mute or ConferenceAct.Unhand when Whom.Length == 0 || Whom == User => RoomEffects.None,
+            _ => RoomEffects.Moderate,
+        };
 
         public override string? Capability => Act switch
         {

@@ -5,7 +5,7 @@ namespace ActorCluster.Rooms;
 /// <summary>A request to change a room. Each command has a file with its event and its codec.</summary>
 internal abstract record RoomCommand(string User)
 {
-    /// <summary>The user is an administrator of the server, and may do in every room what an owner may.</summary>
+    /// <summary>The user is an administrator of the room, and may do what an owner may.</summary>
     public bool IsAdmin { get; init; }
 
     /// <summary>A fingerprint that tells a retry from another command with the same id. Never 0, and the same in every release.</summary>
@@ -23,8 +23,8 @@ internal abstract record RoomCommand(string User)
     /// <summary>The length of all its texts but the user's name, which bounds its size on the wire.</summary>
     public virtual int TextLength => 0;
 
-    /// <summary>What the application's policy is asked about; null for nothing.</summary>
-    public virtual CommandIntent? Intent => null;
+    /// <summary>What the application's policy is asked about in any state of the room. A new command is not exempt by default.</summary>
+    public virtual RoomEffects Effects => RoomEffects.Moderate;
 
     /// <summary>What is wrong with it in any room of this kind, whatever the room's state; null for nothing.</summary>
     public virtual Rejection? Validate(RoomKind kind) => null;

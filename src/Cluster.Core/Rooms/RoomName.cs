@@ -21,6 +21,9 @@ public static class RoomName
         return RoomKey.KindOf(room);
     }
 
+    /// <summary>Returns the ids of both users of a direct conversation, or the one id of a note to oneself. Other rooms have none.</summary>
+    public static IReadOnlyList<string> UsersOf(string room) => KindOf(room) == RoomKind.Direct ? RoomKey.PeopleOf(room) : [];
+
     /// <summary>Returns the name of a public room or a conference, the id of a private room, or both users of a conversation with a comma between.</summary>
     public static string DisplayOf(string room) => KindOf(room) == RoomKind.Direct ? string.Join(',', RoomKey.PeopleOf(room)) : RoomKey.NameOf(room);
 }

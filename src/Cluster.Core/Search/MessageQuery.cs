@@ -54,7 +54,7 @@ internal sealed record MessagePage(IReadOnlyList<SearchHit> Found, long Before =
 internal interface IMessageSearch
 {
     /// <summary>In the chat rooms of which a user is a member, as far as the user may read them.</summary>
-    Task<MessagePage> InRoomsOfAsync(string user, MessageQuery query, long before, int limit);
+    Task<MessagePage> InRoomsOfAsync(string user, MessageQuery query, long before, int limit, RoomFilter? allowed = null);
 
     /// <summary>In one room, from the sequence number <paramref name="from"/> to the one below <paramref name="before"/>.</summary>
     Task<MessagePage> InRoomAsync(string room, MessageQuery query, long before, long from, int limit);

@@ -30,13 +30,16 @@ internal sealed class MessageSearch : IMessageSearch
 
     public IndexSizes Sizes { get; set; } = new();
 
-    public Task<MessagePage> InRoomsOfAsync(string user, MessageQuery query, long before, int limit) => HostException.OfStoreAsync(async () =>
+    public Task<MessagePage> InRoomsOfAsync(
+        string user, MessageQuery query, long before, int limit, RoomFilter? allowed = null) => HostException.OfStoreAsync(async () =>
     {
         var readable = await _journal.Lists.ReadableAsync(user).ConfigureAwait(false);
+        if (allowed is not null && await allowed(readable.Keys.Select(RoomJournal.RoomOf)).ConfigureAwait(false) is var rooms)
+            readable = readable.Where(room => rooms.Contains(RoomJournal.RoomOf(room.Key))).ToDictionary();
         if (readable.Count == 0) return new MessagePage([]);
         if (before == 0) before = long.MaxValue;
         return await ByIndexAsync(new PageCollector(query, readable, limit, Sizes.ReadsMax), before).ConfigureAwait(false)
-            ?? await _scan.InRoomsOfAsync(user, query, before, limit).ConfigureAwait(false);
+            ?? await _scan.InRoomsOfAsync(user, readable, query, before, limit).ConfigureAwait(false);
     });
 
     public Task<MessagePage> InRoomAsync(string room, MessageQuery query, long before, long from, int limit) => HostException.OfStoreAsync(async () =>

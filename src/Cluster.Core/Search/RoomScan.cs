@@ -25,9 +25,11 @@ internal sealed class RoomScan(MessageRows rows, RoomJournal journal)
     }
 
     /// <summary>Reads the newest events of a user's most active rooms.</summary>
-    public async Task<MessagePage> InRoomsOfAsync(string user, MessageQuery query, long beforePosition, int limit)
+    public async Task<MessagePage> InRoomsOfAsync(
+        string user, Dictionary<string, long> readable, MessageQuery query, long beforePosition, int limit)
     {
-        var own = (await journal.Lists.OfAsync(user, withHidden: true).ConfigureAwait(false)).FindAll(room => RoomAccess.Of(room).IsMember);
+        var own = (await journal.Lists.OfAsync(user, withHidden: true).ConfigureAwait(false))
+            .FindAll(room => RoomAccess.Of(room).IsMember && readable.ContainsKey(RoomJournal.IdOf(room.Room)));
         List<SearchHit> found = [];
         foreach (var room in own.Take(RoomsMax))
         {

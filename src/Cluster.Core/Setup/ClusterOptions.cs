@@ -150,6 +150,9 @@ public sealed class LimitOptions
     /// <summary>How long the application's user directory may take for one request, 10 ms to 1 min.</summary>
     public TimeSpan DirectoryTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>How long the application's room policy may take for one request, or for 16 rooms of a list, 10 ms to 1 min.</summary>
+    public TimeSpan PolicyTimeout { get; set; } = TimeSpan.FromSeconds(2);
+
     /// <summary>Client connections of this node, 1 to 1,000,000; one more is refused with 503.</summary>
     public int Connections { get; set; } = 20_000;
 

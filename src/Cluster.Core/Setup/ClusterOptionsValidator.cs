@@ -84,7 +84,9 @@ internal static class ClusterOptionsValidator
             yield return $"Cluster:Limits:PassivateAfter is {limits.PassivateAfter}; give 1 s to 1 day.";
         if (limits.AskTimeout < TimeSpan.FromMilliseconds(10) || limits.AskTimeout > TimeSpan.FromMinutes(5))
             yield return $"Cluster:Limits:AskTimeout is {limits.AskTimeout}; give 10 ms to 5 min.";
-        foreach (var (name, time) in ((string, TimeSpan)[])[("FilterTimeout", limits.FilterTimeout), ("DirectoryTimeout", limits.DirectoryTimeout)])
+        (string, TimeSpan)[] timeouts =
+            [("FilterTimeout", limits.FilterTimeout), ("DirectoryTimeout", limits.DirectoryTimeout), ("PolicyTimeout", limits.PolicyTimeout)];
+        foreach (var (name, time) in timeouts)
             if (time < TimeSpan.FromMilliseconds(10) || time > TimeSpan.FromMinutes(1)) yield return $"Cluster:Limits:{name} is {time}; give 10 ms to 1 min.";
         if (limits.Connections is < 1 or > 1_000_000)
             yield return $"Cluster:Limits:Connections is {limits.Connections}; give 1 to 1,000,000.";

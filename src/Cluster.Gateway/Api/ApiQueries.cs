@@ -18,11 +18,11 @@ internal static class ApiQueries
         var (cursor, limit) = (call.Input.Cursor, LimitOf(call));
         if (Rejections.UnlessLimit(limit, GatewayLimits.ListMax, "A list of rooms") is { } invalid) throw new ApiProblem(invalid);
         List<OwnRoom> own = [];
-        for (var more = true; more && own.Count < OwnRooms.SearchedMax;)
+        for (var skip = 0L; skip < OwnRooms.SearchedMax;)
         {
-            var some = await call.AskAsync(new OwnRoomsRequest(own.Count)).ConfigureAwait(false);
+            var some = await call.AskAsync(new OwnRoomsRequest(skip)).ConfigureAwait(false);
             own.AddRange(some.Rooms);
-            more = some.Next > 0;
+            skip = some.Next > 0 ? some.Next : long.MaxValue;
         }
 
         // By key, because the order of activity changes between two pages.
@@ -38,7 +38,7 @@ internal static class ApiQueries
 
     public static async Task AllRoomsAsync(ApiCall call)
     {
-        var rooms = await call.AskAsync(new AllRoomsRequest(call.Input.Cursor, LimitOf(call))).ConfigureAwait(false);
+        var (rooms, next) = await call.AskAsync(new AllRoomsRequest(call.Input.Cursor, LimitOf(call))).ConfigureAwait(false);
         await call.ReplyAsync(w =>
         {
             w.WriteStartArray("rooms");
@@ -50,7 +50,7 @@ internal static class ApiQueries
                 w.WriteEndObject();
             }
             w.WriteEndArray();
-            if (rooms.Count == LimitOf(call)) WriteNext(w, rooms[^1].Room);
+            if (next.Length > 0) WriteNext(w, next);
         }).ConfigureAwait(false);
     }
 

@@ -36,7 +36,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public ClusterGateway(
         IChatHost host, IGatewayNode node, IServiceProvider services, IOptions<ClusterGatewayOptions> options, ILogger<ClusterGateway> log,
-        TimeProvider? time = null, IMediaCalls? media = null, IRoomPolicy? policy = null, IRoomFiles? files = null, Meters? meters = null)
+        TimeProvider? time = null, IMediaCalls? media = null, IRoomFiles? files = null, Meters? meters = null)
     {
         meters?.Show("client.connections", "connection", "Clients of this node.", () => _connections);
         meters?.Show("client.limit", "connection", "How many clients this node takes.", () => node.ConnectionsMax);
@@ -55,7 +55,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             Media = media,
             ListsRooms = Options.ListsPublicRooms,
             GuestLinks = Options.AllowsGuests ? new GuestLinks(() => node.Secrets, _time) : null,
-            Policy = policy is null ? null : (user, intent, room) => policy.WhyNotAsync(user, WishOf(intent), room),
+            Authorizer = RoomPolicyAdapter.AuthorizerOf(services, node),
             Limits = new RateLimits(node.UserMessages, node.RoomMessages, _time),
             Filters = services.GetService<MessageFilters>(),
             Users = services.GetService<UserLookup>(),
@@ -211,13 +211,6 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         Files?.Dispose();
         _rooms.Dispose();
     }
-
-    private static RoomWish WishOf(CommandIntent intent) => intent switch
-    {
-        CommandIntent.Create => RoomWish.Create,
-        CommandIntent.Join => RoomWish.Join,
-        _ => RoomWish.Speak,
-    };
 
     /// <summary>Same host and port; localhost has several names.</summary>
     private static bool IsSame(Uri page, string url) =>

@@ -83,7 +83,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
     public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0) =>
         Task.FromResult(cluster.IsStoreAway ? null : cluster.Lists.Of(user, room => cluster.Room(room).Journal));
 
-    public Task<MessagePage> InRoomsOfAsync(string user, MessageQuery query, long before, int limit) => Task.FromResult(new MessagePage(
+    public Task<MessagePage> InRoomsOfAsync(string user, MessageQuery query, long before, int limit, RoomFilter? allowed) => Task.FromResult(new MessagePage(
         [.. cluster.Lists.Of(user, room => cluster.Room(room).Journal).SelectMany(own => Find(own.Room, query)).Take(limit)]));
 
     public Task<MessagePage> InRoomAsync(string room, MessageQuery query, long before, long from, int limit) =>

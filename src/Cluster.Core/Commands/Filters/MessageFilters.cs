@@ -17,7 +17,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
     private readonly CallOrder<(string User, string Room)> _order = new();
 
     /// <summary>Whether the application has registered any.</summary>
-    public bool IsUsed { get; } = services.GetService<IServiceProviderIsService>()?.IsService(typeof(IMessageFilter)) ?? true;
+    public bool IsUsed { get; } = ApplicationCalls.IsRegistered<IMessageFilter>(services);
 
     /// <summary>Filters of several commands run at once, but a user's commands reach a room in the order of these calls.</summary>
     public async Task<Result<RoomReply>> HandleAsync(RoomRequest request, RequestContext context)
@@ -29,17 +29,9 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
             if (request.Command is EditCommand) await turn.Ready.ConfigureAwait(false);
             var (command, rejection) = await FilterAsync(request.Room!, request.Command, context).ConfigureAwait(false);
             await turn.Ready.ConfigureAwait(false);
-            reply = rejection is null ? (request with { Command = command }).HandleAsync(context) : RejectAsync(request, context, rejection);
+            reply = rejection is null ? (request with { Command = command }).HandleAsync(context) : request.RejectAsync(context, rejection);
         }
         return await reply.ConfigureAwait(false);
-    }
-
-    private static async Task<Result<RoomReply>> RejectAsync(RoomRequest request, RequestContext context, Rejection rejection)
-    {
-        if (rejection.RetryAfterMs is not null) return rejection;
-        var stand = new FilteredCommand(request.Command.User) { MarkAsSent = request.Command.Fingerprint };
-        var result = await (request with { Command = stand }).HandleAsync(context).ConfigureAwait(false);
-        return result is { Rejection.Code: RoomRequest.NotSupported } or { Value.Refusal: RoomRefusal.Filtered } ? rejection : result;
     }
 
     private static OutgoingMessage? MessageOf(string room, RoomCommand command) => command switch

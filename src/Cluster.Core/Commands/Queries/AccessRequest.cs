@@ -15,6 +15,14 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
         return Of(context.Caller, Room!, AlsoAfterTheEnd && standing.ReadsAfterEnd ? standing with { JoinedSeq = standing.Head } : standing);
     }
 
+    /// <summary>For what describes a room, as opposed to its messages. The application's own calls wake no room.</summary>
+    public static async Task<Rejection?> UnlessMemberOrAdminAsync(RequestContext context, string room)
+    {
+        if (context.Caller.IsTrusted) return null;
+        var standing = await context.Host.StandingAsync(room, context.Caller.User).ConfigureAwait(false);
+        return context.Caller.IsAdmin && standing.Head > 0 ? null : Of(context.Caller, room, standing).Rejection;
+    }
+
     public static Result<RoomAccess> Of(Caller caller, string room, RoomStanding standing) =>
         caller is { IsTrusted: true, ReadsAsUser: false } ? Result.Of(new RoomAccess(Since: 1, From: 1, standing.Head))
         : RoomAccess.Of(standing) is { IsMember: true } access ? Result.Of(access)

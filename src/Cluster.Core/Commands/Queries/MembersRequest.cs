@@ -13,12 +13,13 @@ internal sealed record MembersRequest(string Room, string After, long Limit) : R
     /// <summary>Lists those who are invited instead, which members may ask because they may invite.</summary>
     public bool Invited { get; init; }
 
+    public override bool FavoursAdmins => true;
+
     public override Rejection? Validate(Caller caller) => Rejections.UnlessLimit(Limit, caller.IsTrusted ? 2 * ListMax : ListMax, "members");
 
     public override async Task<Result<IReadOnlyList<RoomMember>>> HandleAsync(RequestContext context)
     {
-        // The application's own calls wake no room.
-        if (!context.Caller.IsTrusted && await new AccessRequest(Room!).HandleAsync(context).ConfigureAwait(false) is { Rejection: { } denied }) return denied;
+        if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied) return denied;
         return await context.Host.MembersAsync(Room!, After, (int)Limit, Invited).ConfigureAwait(false) is { } members
             ? Result.Of(members)
             : Rejections.DatabaseUnavailable();

@@ -14,6 +14,8 @@ internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Ro
     {
         if (await context.Host.RoomsOfAsync(context.Caller.User, Skip).ConfigureAwait(false) is not { } rooms) return Rejections.DatabaseUnavailable();
         var page = rooms.Take(OwnRooms.RoomsMax).OrderByDescending(room => room.At).ToList();
-        return Result.Of(new OwnRoomsPage(page, rooms.Count > page.Count ? Skip + page.Count : 0));
+        var next = rooms.Count > page.Count ? Skip + page.Count : 0;
+        var listed = await context.AllowedAsync(RoomEffects.List, page.Select(room => room.Room)).ConfigureAwait(false);
+        return Result.Of(new OwnRoomsPage(page.FindAll(room => listed.Contains(room.Room)), next));
     }
 }

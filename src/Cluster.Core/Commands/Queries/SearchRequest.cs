@@ -11,6 +11,9 @@ namespace ActorCluster.Commands;
 internal sealed record SearchRequest(string? Room, MessageQuery Query, long Limit, long Before = 0) : Request<MessagePage>(Room)
 {
     private const int FoundMax = 100;
+    private const RoomEffects Searching = RoomEffects.Search | RoomEffects.Read;
+
+    public override RoomEffects Effects => Room is null ? RoomEffects.None : Searching;
 
     public override Rejection? Validate(Caller caller)
     {
@@ -26,7 +29,13 @@ internal sealed record SearchRequest(string? Room, MessageQuery Query, long Limi
     public override async Task<Result<MessagePage>> HandleAsync(RequestContext context)
     {
         var search = context.Host.Search;
-        if (Room is null) return Result.Of(await search.InRoomsOfAsync(context.Caller.User, Query, Math.Max(0, Before), (int)Limit).ConfigureAwait(false));
+        if (Room is null)
+        {
+            RoomFilter? allowed = context.Authorizer is null ? null : rooms => context.AllowedAsync(Searching, rooms);
+            var page = search.InRoomsOfAsync(context.Caller.User, Query, Math.Max(0, Before), (int)Limit, allowed);
+            return Result.Of(await page.ConfigureAwait(false));
+        }
+
 
         var (access, denied) = await new AccessRequest(Room) { AlsoAfterTheEnd = true }.HandleAsync(context).ConfigureAwait(false);
         if (denied is not null) return denied;

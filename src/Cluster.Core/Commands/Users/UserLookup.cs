@@ -14,7 +14,7 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
     private readonly ApplicationCalls _calls = new(services, timeout);
 
     /// <summary>Whether the application has registered one.</summary>
-    public bool IsUsed { get; } = services.GetService<IServiceProviderIsService>()?.IsService(typeof(IUserDirectory)) == true;
+    public bool IsUsed { get; } = ApplicationCalls.IsRegistered<IUserDirectory>(services);
 
     public static Rejection Unknown(string name) => new("UnknownUser", $"There is no user '{name}'.");
 

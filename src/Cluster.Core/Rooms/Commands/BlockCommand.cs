@@ -9,6 +9,8 @@ internal sealed record BlockCommand(string User, bool IsOff = false) : RoomComma
 {
     public override uint Mark => MarkOf(IsOff ? "unblock" : "block");
 
+    public override RoomEffects Effects => RoomEffects.None;
+
     public override Rejection? Validate(RoomKind kind) =>
         kind == RoomKind.Direct ? null : Rejection.Invalid("room", "To block a user, name the direct conversation with them.");
 }

@@ -28,7 +28,7 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
 
     public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
 
-    public override CommandIntent? Intent => CommandIntent.Create;
+    public override RoomEffects Effects => RoomEffects.Create | RoomEffects.Read;
 
     public override string? Capability => Type.Length + Data.Length > 0 ? CustomData.Capability : null;
 

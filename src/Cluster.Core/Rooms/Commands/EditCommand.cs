@@ -16,7 +16,7 @@ internal sealed record EditCommand(string User, long Of, string Text) : ChangeCo
 
     public override int TextLength => Text.Length + Data.Length;
 
-    public override CommandIntent? Intent => CommandIntent.Speak;
+    public override RoomEffects Effects => RoomEffects.Speak;
 
     public override Rejection? Validate(RoomKind kind) =>
         base.Validate(kind) ?? Rejection.UnlessText(Text, "text") ?? CustomData.Validate("", Data);

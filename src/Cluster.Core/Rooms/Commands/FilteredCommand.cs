@@ -2,10 +2,7 @@
 
 namespace ActorCluster.Rooms;
 
-/// <summary>
-/// Goes to the room in place of a command that a filter rejected. Only the room knows whether an earlier attempt of that command passed and
-/// took effect, and the client's next command waits until the room has seen this id.
-/// </summary>
+/// <summary>Goes to the room in place of a command that a filter or the policy has rejected, with that command's id.</summary>
 internal sealed record FilteredCommand(string User) : RoomCommand(User)
 {
     public override uint Mark => MarkOf("filtered");

@@ -18,7 +18,8 @@ internal sealed record JoinCommand(string User) : RoomCommand(User)
 
     public override uint Mark => MarkOf("join");
 
-    public override CommandIntent? Intent => CommandIntent.Join;
+    /// <summary>On a WebSocket a join opens the subscription, and its outcome is the same by every transport.</summary>
+    public override RoomEffects Effects => RoomEffects.Join | RoomEffects.Read;
 }
 
 /// <summary>The user is a member from here on.</summary>

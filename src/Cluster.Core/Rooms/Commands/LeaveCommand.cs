@@ -8,6 +8,8 @@ namespace ActorCluster.Rooms;
 internal sealed record LeaveCommand(string User) : RoomCommand(User)
 {
     public override uint Mark => MarkOf("leave");
+
+    public override RoomEffects Effects => RoomEffects.None;
 }
 
 /// <summary>The user is no member any more.</summary>

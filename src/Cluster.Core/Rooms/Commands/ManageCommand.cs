@@ -13,6 +13,8 @@ internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "",
 {
     public override uint Mark => MarkOf("manage", Text, Whom, (long)Act);
 
+    public override RoomEffects Effects => Act == RoomAct.Invite ? RoomEffects.Invite : RoomEffects.Moderate;
+
     public override int TextLength => Whom.Length + Text.Length;
 
     public static bool ConcernsTheRoom(RoomAct act) => act is RoomAct.Title or RoomAct.Topic or RoomAct.Close or RoomAct.Open;

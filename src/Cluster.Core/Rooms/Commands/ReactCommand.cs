@@ -11,7 +11,7 @@ internal sealed record ReactCommand(string User, long Of, string Emoji, bool IsO
 
     public override int TextLength => Emoji.Length;
 
-    public override CommandIntent? Intent => CommandIntent.Speak;
+    public override RoomEffects Effects => RoomEffects.Speak;
 
     public override Rejection? Validate(RoomKind kind) => base.Validate(kind) ?? (ChatNames.IsEmoji(Emoji)
         ? null

@@ -30,7 +30,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
 
     public override int TextLength => Text.Length + Type.Length + Data.Length + (Files.Count == 0 ? 0 : Files.Sum(id => id.Length));
 
-    public override CommandIntent? Intent => CommandIntent.Speak;
+    public override RoomEffects Effects => RoomEffects.Speak;
 
     private bool HasData => Type.Length + Data.Length > 0;
 

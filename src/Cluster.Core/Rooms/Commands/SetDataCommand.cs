@@ -11,7 +11,7 @@ internal sealed record SetDataCommand(string User, string Type, string Data) : R
 
     public override int TextLength => Type.Length + Data.Length;
 
-    public override CommandIntent? Intent => CommandIntent.Speak;
+    public override RoomEffects Effects => RoomEffects.Speak | RoomEffects.Moderate;
 
     public override Rejection? Validate(RoomKind kind) => CustomData.Validate(Type, Data);
 }

@@ -1,0 +1,21 @@
+using System.Security.Claims;
+using ActorCluster.Commands;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>The base class of a policy that decides about every <see cref="RoomWish"/>. Register it as <see cref="IRoomPolicy"/>.</summary>
+public abstract class RoomPolicy : IRoomPolicy
+{
+    /// <summary>Decides about one effect of a request; a request may have several. Later versions may add wishes.</summary>
+    /// <inheritdoc cref="IRoomPolicy.AuthorizeAsync" path="/*[not(self::summary)]" />
+    public abstract ValueTask<string?> AuthorizeAsync(ClaimsPrincipal user, RoomWish wish, string room, CancellationToken cancel);
+
+    /// <inheritdoc />
+    public virtual ValueTask<bool> IsAdminAsync(ClaimsPrincipal user, string? room, CancellationToken cancel) =>
+        new(Authorizer.HasAdminRole(user));
+
+    /// <summary>Calls <see cref="AuthorizeAsync"/> without a time limit.</summary>
+    /// <inheritdoc cref="IRoomPolicy.WhyNotAsync" path="/*[not(self::summary)]" />
+    public ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room) =>
+        AuthorizeAsync(user, wish, room, CancellationToken.None);
+}

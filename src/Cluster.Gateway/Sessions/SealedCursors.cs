@@ -1,0 +1,24 @@
+using System.Buffers.Text;
+using System.Collections.Immutable;
+using ActorCluster.Commands;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Encrypts positions in lists with the cluster's secret. Thread-safe.</summary>
+internal sealed class SealedCursors(Func<ImmutableArray<string>> secrets) : ICursorSeal
+{
+    /// <summary>No room's key begins with a space.</summary>
+    private const string Prefix = " sealed:";
+    private const int BytesMin = 28;
+
+    private readonly Lazy<SecretBox> _box = new(() => new SecretBox(string.Join(',', secrets()), "actorcluster list cursor v1"));
+
+    public string Seal(string position) => Prefix + _box.Value.Close(position);
+
+    public string? Open(string cursor)
+    {
+        if (!cursor.StartsWith(Prefix, StringComparison.Ordinal)) return cursor;
+        var text = cursor[Prefix.Length..];
+        return Base64.IsValid(text, out var bytes) && bytes >= BytesMin ? _box.Value.Open(text)?.Text : null;
+    }
+}
