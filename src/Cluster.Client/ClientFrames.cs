@@ -163,6 +163,7 @@ internal static class ClientFrames
         CommandKind.Typing => "typing"u8,
         CommandKind.History or CommandKind.Fill => "history"u8,
         CommandKind.Search => "search"u8,
+        CommandKind.Mentions => "mentions"u8,
         CommandKind.Members => "members"u8,
         CommandKind.Attach => "attach"u8,
         CommandKind.File => "file"u8,

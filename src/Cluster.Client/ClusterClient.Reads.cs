@@ -52,6 +52,13 @@ public sealed partial class ClusterClient
         return FindAsync<SearchPage>(CommandKind.Search, search.Room is null ? "" : Named(search.Room), fields, cancel);
     }
 
+    /// <summary>Lists the read and unread messages that mention the user, the newest first.</summary>
+    /// <param name="before">The <see cref="SearchPage.Before"/> of the previous page; 0 starts with the newest message.</param>
+    /// <param name="limit">1 to 100.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    public Task<SearchPage> MentionsAsync(long before = 0, int limit = 20, CancellationToken cancel = default) =>
+        FindAsync<SearchPage>(CommandKind.Mentions, "", new() { Before = before > 0 ? before : null, Limit = limit }, cancel);
+
     /// <summary>Lists the public rooms that the user may join.</summary>
     /// <param name="text">Looked for in name, title and topic; empty for all.</param>
     /// <param name="behind">The <see cref="DirectoryPage.Behind"/> of the previous page; null for the first.</param>

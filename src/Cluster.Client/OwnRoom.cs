@@ -28,7 +28,7 @@ public sealed record OwnRoom(string Room)
     /// <summary>The number of messages after <see cref="Read"/>, without the user's own and deleted ones.</summary>
     public int Unread { get; init; }
 
-    /// <summary>How many of the newest unread messages mention the user.</summary>
+    /// <summary>How many of the unread messages mention the user.</summary>
     public int Mentions { get; init; }
 
     /// <summary>When something last happened in it, in the server's clock; null where that is not told.</summary>

@@ -38,6 +38,7 @@ internal enum CommandKind
     Directory,
     Blocked,
     GuestLink,
+    Mentions,
 
     /// <summary>The session's own history question, which fills a gap. It ends with the connection: the next hello asks the same.</summary>
     Fill,

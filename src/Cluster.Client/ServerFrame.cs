@@ -73,7 +73,7 @@ internal sealed class ServerFrame
     {
         CommandKind.Join => new Joined(Seq, Members) { Head = Head > 0 ? Head : Seq, After = After ?? Seq },
         CommandKind.History => new HistoryPage(TakeItems(), Head, Stale) { Begins = Begins },
-        CommandKind.Search or CommandKind.Pinned => new SearchPage(_found ?? [], Before) { IsPartial = _isPartial },
+        CommandKind.Search or CommandKind.Pinned or CommandKind.Mentions => new SearchPage(_found ?? [], Before) { IsPartial = _isPartial },
         CommandKind.Directory => new DirectoryPage(_listed ?? [], _behind),
         CommandKind.Blocked => _blocked ?? [],
         CommandKind.Members => _people ?? [],

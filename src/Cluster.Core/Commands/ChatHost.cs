@@ -124,7 +124,17 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => ReadAsync(() => _journal.ReadAsync(room, after, limit));
 
     public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0) => ReadAsync(async () =>
-        await _journal.Unread.WithCountsAsync(user, await _journal.Lists.OfAsync(user, skip).ConfigureAwait(false)).ConfigureAwait(false));
+    {
+        var rooms = await _journal.Lists.OfAsync(user, skip).ConfigureAwait(false);
+        rooms = await _journal.Unread.WithCountsAsync(user, rooms).ConfigureAwait(false);
+        return await _journal.Mentions.WithCountsAsync(user, rooms).ConfigureAwait(false);
+    });
+
+    public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) => HostException.OfStoreAsync(async () =>
+    {
+        var readable = await _journal.Lists.ReadableAsync(user, allowed).ConfigureAwait(false);
+        return await _journal.Mentions.ListAsync(user, readable, before, limit).ConfigureAwait(false);
+    });
 
     public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false) =>
         ReadAsync(() => _journal.Lists.MembersAsync(room, behind, limit, invited));

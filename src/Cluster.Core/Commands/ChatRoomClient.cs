@@ -174,6 +174,12 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         return new SearchResult([.. page.Found.Select(hit => new FoundMessage(hit.Room, RoomEntry.From(hit.Item)))], page.Before, page.IsPartial);
     }
 
+    public async Task<SearchResult> MentionsOfAsync(string user, long before = 0, int limit = 20, CancellationToken cancel = default)
+    {
+        var page = await Calls.SendAsync(ChatNames.User(user), new MentionsRequest(limit, before), cancel).ConfigureAwait(false);
+        return new SearchResult([.. page.Found.Select(hit => new FoundMessage(hit.Room, RoomEntry.From(hit.Item)))], page.Before, page.IsPartial);
+    }
+
     public Task<DirectoryPage> DirectoryAsync(
         string text = "", string after = "", int limit = 50, CancellationToken cancel = default) =>
         Calls.SendAsync("", new DirectoryRequest(text, after, limit), cancel);

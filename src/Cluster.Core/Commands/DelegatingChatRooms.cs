@@ -162,6 +162,10 @@ public abstract class DelegatingChatRooms : IChatRooms
         Inner.FindMessagesAsync(user, query, cancel);
 
     /// <inheritdoc />
+    public virtual Task<SearchResult> MentionsOfAsync(string user, long before = 0, int limit = 20, CancellationToken cancel = default) =>
+        Inner.MentionsOfAsync(user, before, limit, cancel);
+
+    /// <inheritdoc />
     public virtual Task<DirectoryPage> DirectoryAsync(
         string text = "", string after = "", int limit = 50, CancellationToken cancel = default) =>
         Inner.DirectoryAsync(text, after, limit, cancel);

@@ -236,6 +236,15 @@ public interface IChatRooms
     Task<SearchResult> FindMessagesAsync(string user, SearchQuery query, CancellationToken cancel = default) =>
         throw Unsupported();
 
+    /// <summary>Lists the read and unread messages that mention a user in their chat rooms, the newest first.</summary>
+    /// <param name="user">The user. Mentions by users whom they have blocked are left out, as are those from before they last joined.</param>
+    /// <param name="before">The <see cref="SearchResult.Before"/> of the previous page; 0 starts with the newest message.</param>
+    /// <param name="limit">1 to 100.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<SearchResult> MentionsOfAsync(string user, long before = 0, int limit = 20, CancellationToken cancel = default) =>
+        throw Unsupported();
+
     /// <summary>Lists the public rooms that have members.</summary>
     /// <param name="text">Looked for in name, title and topic, as <see cref="SearchQuery.Text"/> is; empty for all.</param>
     /// <param name="after">The <see cref="DirectoryPage.Next"/> of the previous page; empty to start at the beginning.</param>

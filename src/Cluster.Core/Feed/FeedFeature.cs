@@ -41,7 +41,7 @@ internal sealed class FeedFeature(NodeState node, ControllerRegistry controllers
     private void AddMissed(string name, FeedOptions options, Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> handle) =>
         Add(new FeedSetup(name, options, handle)
         {
-            Recipients = (services, sent, cancel) => MissedMessages.ByWhomAsync(sent, journal.Names, services.GetRequiredService<IPresence>(), cancel),
+            Recipients = (services, sent, cancel) => MissedMessages.ByWhomAsync(sent, journal.Mentions, services.GetRequiredService<IPresence>(), cancel),
             Wants = MissedMessages.MayConcernSomebody,
             Delay = MissedMessages.Delay,
         });

@@ -12,16 +12,15 @@ internal static class MissedMessages
 
     public static bool MayConcernSomebody(FeedEvent happened) =>
         happened is { Conference: null, Entry: { Kind: RoomEntryKind.Said, IsOff: false } message }
-        && (RoomKey.KindOf(happened.Room) == RoomKind.Direct || message.Text.Contains('@', StringComparison.Ordinal));
+        && (RoomKey.KindOf(happened.Room) == RoomKind.Direct || MentionParser.HasSign(message.Text));
 
-    public static async Task<List<string>> ByWhomAsync(FeedEvent sent, DisplayNames names, IPresence presence, CancellationToken cancel)
+    public static async Task<List<string>> ByWhomAsync(FeedEvent sent, UserMentions mentions, IPresence presence, CancellationToken cancel)
     {
         var (room, message) = sent;
-        var members = await names.MembersAsync(room).ConfigureAwait(false);
-        var unread = members.Where(member => member.ReadTo < message.Seq && member.User != message.User).Select(member => member.User);
-        List<string> meant = RoomKey.KindOf(room) == RoomKind.Direct
-            ? [.. unread]
-            : [.. Mentions.In(message.Text, members.ConvertAll(member => (member.User, member.Name))).Intersect(unread)];
+        var unread = RoomKey.KindOf(room) == RoomKind.Direct
+            ? mentions.UnreadByAsync(room, message.Seq, message.User, [.. RoomKey.PeopleOf(room).Where(user => user != message.User)])
+            : mentions.UnreadByAsync(room, message.Seq);
+        var meant = await unread.ConfigureAwait(false);
         return meant.Count == 0 ? meant : [.. meant.Except(await presence.OnlineAsync(meant, cancel).ConfigureAwait(false))];
     }
 }

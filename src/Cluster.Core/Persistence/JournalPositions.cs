@@ -11,12 +11,25 @@ namespace ActorCluster.Persistence;
 /// </remarks>
 internal static class JournalPositions
 {
+    private static readonly TimeSpan s_writersPause = TimeSpan.FromMilliseconds(20);
+
     /// <summary>Selects the newest position. It passes over temporary rows, whose positions SQLite reuses.</summary>
     public static string Newest(StoreAddress store, string temporaryPrefix) =>
         $"""
         SELECT ordering FROM {store.Table(JournalSchema.Journal)}
         WHERE {store.Sql.Position}(persistence_id, '{temporaryPrefix}') <> 1 ORDER BY ordering DESC LIMIT 1
         """;
+
+    /// <summary>Waits until no row can appear below a position that was visible before the call.</summary>
+    /// <inheritdoc cref="WritersAsync" path="/exception" />
+    public static async Task SettleAsync(StoreAddress store, StoreReader reader, CancellationToken stop)
+    {
+        for (var writers = await WritersAsync(store, reader).ConfigureAwait(false); writers.Count > 0;)
+        {
+            await Task.Delay(s_writersPause, stop).ConfigureAwait(false);
+            writers = [.. writers.Intersect(await WritersAsync(store, reader).ConfigureAwait(false))];
+        }
+    }
 
     /// <summary>The transactions that are writing to the journal. None on SQLite, whose positions become visible in order.</summary>
     /// <exception cref="NpgsqlException">The server is a standby, which does not know the primary's writers.</exception>

@@ -23,18 +23,6 @@ internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
         new StoreStatement($"SELECT user_name, display_name FROM {_table} WHERE {store.Sql.Among("user_name", "users")}", ("users", store.Sql.List(users))),
         row => (row.GetString(0), row.GetString(1)));
 
-    /// <summary>The members of a room, each with a display name or the empty text, and with how far they have read.</summary>
-    /// <exception cref="DbException">The database is unavailable.</exception>
-    public Task<List<(string User, string Name, long ReadTo)>> MembersAsync(string room) => reader.ReadAsync(
-        new StoreStatement(
-            $"""
-            SELECT m.user_name, coalesce(n.display_name, ''), m.read_to
-            FROM {store.Table(RoomSchema.Members)} m LEFT JOIN {_table} n ON n.user_name = m.user_name
-            WHERE m.room = @room AND m.since > 0
-            """,
-            ("room", RoomJournal.IdOf(room))),
-        row => (row.GetString(0), row.GetString(1), row.GetInt64(2)));
-
     public StoreStatement Set(string user, string name) => new(
         $"""
         INSERT INTO {_table}(user_name, display_name) VALUES(@user, @name)

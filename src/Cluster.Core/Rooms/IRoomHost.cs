@@ -49,6 +49,10 @@ internal interface IRoomHost
     /// <summary>As <see cref="OwnRooms.OfAsync"/>, with exact counts; null: the database is unavailable.</summary>
     Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0);
 
+    /// <summary>The messages below a position that mention a user, in those of their chat rooms that a filter allows.</summary>
+    /// <exception cref="HostException">The database is unavailable.</exception>
+    Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed);
+
     /// <summary>Members of a room behind a name, by name; null: the database is unavailable.</summary>
     Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false);
 

@@ -21,7 +21,7 @@ public sealed record OwnRoom(string Room, long Since, RoomRole Role)
     /// <summary>The number of messages after the user's read position, without their own and deleted ones.</summary>
     public long Unread { get; init; }
 
-    /// <summary>How many of the newest unread messages mention the user by <c>@id</c> or <c>@display name</c>.</summary>
+    /// <summary>How many of the unread messages mention the user by <c>@id</c> or <c>@display name</c>.</summary>
     public int Mentions { get; init; }
 
     /// <summary>When something happened there last.</summary>

@@ -39,7 +39,8 @@ internal sealed class RoomJournal : IDisposable
         Catalog = new RoomCatalog(store, _reader);
         Names = new DisplayNames(store, _reader);
         Conversations = new Conversations(store, _reader);
-        Unread = new UnreadCounts(store, _reader, Names, OldestTicks);
+        Unread = new UnreadCounts(store, _reader, OldestTicks);
+        Mentions = new UserMentions(store, OldestTicks, clock);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
         _read = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND sequence_number > @after AND {kept} ORDER BY sequence_number LIMIT @limit";
@@ -79,6 +80,8 @@ internal sealed class RoomJournal : IDisposable
     public Conversations Conversations { get; }
 
     public UnreadCounts Unread { get; }
+
+    public UserMentions Mentions { get; }
 
     /// <summary>How often the store went back, as far as this node knows; rooms that knew it before begin anew.</summary>
     public int Losses => Volatile.Read(ref _losses);

@@ -11,6 +11,7 @@ internal static partial class RoomWire
     public const string Message = "room.message.v1";
     public const string Edited = "room.edited.v1";
     public const string Deleted = "room.deleted.v1";
+    public const string Joined = "room.joined.v1";
     public const string Snapshot = "room.snapshot.v1";
 
     /// <summary>The manifest of the state that is written to the fields <c>conference</c>, which released builds read.</summary>

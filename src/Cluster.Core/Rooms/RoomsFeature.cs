@@ -12,6 +12,7 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
     [
         new("rooms", 1, RoomSchema.Statements), new("rooms", 2, RoomSchema.ForApplications), new("rooms", 3, RoomSchema.ForConversations),
         new("files", 1, FileStore.Statements),
+        new("mentions", 1, store => new MentionTables(store).Statements),
     ];
 
     /// <summary>From a node's start until it looks for expired events, and from a room's snapshot until its events are deleted.</summary>

@@ -5,9 +5,9 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Looks at unread messages, to leave out the user's own and deleted ones, and to count mentions. Thread-safe.</summary>
-/// <remarks>It reads the newest events of the most active rooms only. Beyond those, every message counts as unread and none as a mention.</remarks>
-internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, DisplayNames names, Func<long> oldest)
+/// <summary>Looks at unread messages, to leave out the user's own and deleted ones. Thread-safe.</summary>
+/// <remarks>It reads the newest events of the most active rooms only. Beyond those, every message counts as unread.</remarks>
+internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<long> oldest)
 {
     private const int EventsPerRoomMin = 200;
     private const int EventsMax = 5_000;
@@ -24,17 +24,14 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Displ
             .TakeWhile(room => (events += room.Head - room.Read) <= EventsMax).ToList();
         if (read.Count == 0) return rooms;
 
-        (string User, string Name)[] self = [(await names.OfAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, ""))];
-        var counts = (await KindsAsync(read, user, self).ConfigureAwait(false)).ToLookup(message => RoomJournal.RoomOf(message.Id));
-        return rooms.ConvertAll(room => !counts.Contains(room.Room) ? room : room with
-        {
-            Unread = Math.Max(0, room.Unread - counts[room.Room].Count(message => !message.Counts)),
-            // The list does not say from where on a user may read a conference.
-            Mentions = ConferenceKey.Is(room.Room) ? 0 : counts[room.Room].Count(message => message.Mentions),
-        });
+        var ignored = (await MessagesAsync(read).ConfigureAwait(false))
+            .Where(message => message.IsDeleted || message.User == user)
+            .CountBy(message => RoomJournal.RoomOf(message.Id))
+            .ToDictionary();
+        return rooms.ConvertAll(room => room with { Unread = Math.Max(0, room.Unread - ignored.GetValueOrDefault(room.Room)) });
     }
 
-    private Task<List<(string Id, bool Counts, bool Mentions)>> KindsAsync(List<OwnRoom> rooms, string user, (string, string)[] self) => reader.ReadAsync(
+    private Task<List<(string Id, string User, bool IsDeleted)>> MessagesAsync(List<OwnRoom> rooms) => reader.ReadAsync(
         new StoreStatement(
             $"""
             WITH wanted(id, after_seq, head) AS (VALUES {string.Join(", ", rooms.Select((room, i) => $"(@room{i}, {room.Read}, {room.Head})"))})
@@ -46,7 +43,6 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Displ
         row =>
         {
             var said = (SaidEvent)RoomWire.ReadEvent(RoomWire.Message, row.GetFieldValue<byte[]>(1)).Event;
-            var counts = !said.IsDeleted && said.User != user;
-            return (row.GetString(0), counts, counts && Mentions.In(said.Text, self).Any());
+            return (row.GetString(0), said.User, said.IsDeleted);
         });
 }

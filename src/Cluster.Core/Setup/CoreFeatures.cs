@@ -54,6 +54,7 @@ internal static class CoreFeatures
         var conferences = new ConferencesFeature(state, rooms, host.Tell);
         RegionFeature[] regions = [chat, presence, conferences];
         node.Add(new RoomsFeature(state, rooms, journal.Store, [chat, conferences]));
+        node.Add(new MentionsFeature(state, roomJournal, journal.Store, chat));
         node.Add(new SearchFeature(state, host.Search, options.Search.Index, [chat, conferences]));
         foreach (var region in regions) node.Add(region);
         node.Add(new ChatHostFeature(state, host, chat, presence, conferences));

@@ -118,6 +118,7 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
         await WriteAsync(
         [
             new PresenceStore(_store).Delete(_user),
+            .. journal.Mentions.Tables.Forget(_user),
             new($"DELETE FROM {_store.Table(RoomSchema.DisplayNames)} WHERE user_name = @user", ("user", _user)),
             new($"DELETE FROM {_store.Table(RoomSchema.Members)} WHERE user_name = @user AND room NOT LIKE 'direct/%'", ("user", _user)),
         ], stop).ConfigureAwait(false);

@@ -126,6 +126,8 @@ internal static class ApiQueries
         await ReplyAsync(call, new SearchRequest(room, query, LimitOf(call), BeforeOf(call))).ConfigureAwait(false);
     }
 
+    public static Task MentionsAsync(ApiCall call) => ReplyAsync(call, new MentionsRequest(LimitOf(call), BeforeOf(call)));
+
     public static async Task PinsAsync(ApiCall call) =>
         await ReplyAsync(call, new PinnedMessagesRequest(await call.RoomAsync().ConfigureAwait(false), BeforeOf(call))).ConfigureAwait(false);
 

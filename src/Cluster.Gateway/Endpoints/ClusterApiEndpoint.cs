@@ -43,6 +43,7 @@ public static class ClusterApiEndpoint
         ("GET", "/rooms", ApiQueries.OwnRoomsAsync),
         ("GET", "/all-rooms", ApiQueries.AllRoomsAsync),
         ("GET", "/search", ApiQueries.SearchAsync),
+        ("GET", "/mentions", ApiQueries.MentionsAsync),
         ("GET", "/directory", ApiQueries.DirectoryAsync),
         ("GET", "/blocked", ApiQueries.BlockedAsync),
         ("GET", "/users", ApiQueries.UsersAsync),

@@ -41,6 +41,8 @@ internal static class CommandBindings
         ["search"] = new QueryBinding<MessagePage>(
             To.RoomOrNobody, (room, f) => new SearchRequest(room, QueryOf(f), f.Limit, f.Fields.Before), RoomFrames.WritePage)
         { IsPage = true },
+        ["mentions"] = new QueryBinding<MessagePage>(To.Nobody, (_, f) => new MentionsRequest(f.Limit, f.Fields.Before), RoomFrames.WritePage)
+        { IsPage = true },
         ["directory"] = new QueryBinding<DirectoryPage>(
             To.Nobody, (_, f) => new DirectoryRequest(f.Text ?? "", f.Fields.Behind, f.Limit), (json, page, _) => WriteDirectory(json, page))
         { IsPage = true },

@@ -142,7 +142,7 @@ export interface OwnRoom {
   head: number;
   read: number;
   unread: number;
-  /** How many of the newest unread messages mention the user; absent for none. */
+  /** How many of the unread messages mention the user; absent for none. */
   mentions?: number;
   at: number;
 }
@@ -226,6 +226,8 @@ export class ClusterClient {
   search(text: string, options?: SearchOptions): Promise<SearchPage>;
   /** The replies to a message, the newest first. */
   thread(room: Room, seq: number, options?: { before?: number; limit?: number }): Promise<SearchPage>;
+  /** The read and unread messages that mention the user, the newest first. `limit` is 1 to 100, and 20 by default. */
+  mentions(options?: { before?: number; limit?: number }): Promise<SearchPage>;
   pinnedMessages(room: Room, options?: { before?: number }): Promise<SearchPage>;
 
   /** Describes 1 to 500 users. Unknown users are left out. */

@@ -156,6 +156,9 @@ export class ClusterClient {
   /** {found, before}: the replies to a message, the newest first. */
   thread(room, seq, { before, limit = 100 } = {}) { return this.#run('search', room, { reply: seq, limit, ...given({ before }) }); }
 
+  /** {found, before}: the read and unread messages that mention the user, the newest first. */
+  mentions({ before, limit = 20 } = {}) { return this.#run('mentions', '', { limit, ...given({ before }) }); }
+
   /** {rooms: [{room, title, topic, members}], behind}: the public rooms, if the server lists them. */
   directory(text = '', { behind, limit = 50 } = {}) { return this.#run('directory', '', { text, limit, ...given({ behind }) }); }
 

@@ -7,7 +7,7 @@ import { addressOf, fieldOf, itemOf, roomOf } from './actor-cluster-rooms.js';
 const ORDERED = new Set([
   'create', 'join', 'leave', 'say', 'edit', 'delete', 'react', 'pinMessage', 'unpinMessage', 'do', 'schedule', 'setData', 'block', 'reschedule',
 ]);
-const ROOMLESS = new Set(['presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew', 'directory', 'blocked']);
+const ROOMLESS = new Set(['presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew', 'directory', 'blocked', 'mentions']);
 const isOrdered = command => ORDERED.has(command.kind);
 const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (kind === 'search' && room === ''); // All of one's own are looked through.
 export const opensRoom = command => command.kind === 'create' || command.kind === 'join';
@@ -204,6 +204,7 @@ export function answerOf({ kind }, frame) {
     case 'create':
     case 'join': return { seq, members: frame.members ?? 0, head: frame.head ?? seq, after: frame.after ?? seq };
     case 'history': return { items: (frame.items ?? []).map(itemOf), head: frame.head ?? 0, begins: frame.begins ?? 0, stale: frame.stale === true };
+    case 'mentions':
     case 'pinnedMessages':
     case 'search': return {
       found: (frame.found ?? []).map(entry => ({ room: roomOf(entry), item: itemOf(entry.item) })), before: frame.before ?? 0,

@@ -85,6 +85,11 @@ public sealed class FeedTests(ITestOutputHelper output)
         await rooms.JoinAsync(direct, "eve");
         using var connection = node.Get<IPresence>().Hold("online");
 
+        await rooms.JoinAsync("lobby", "blocker");
+        await rooms.BlockAsync("blocker", "eve");
+        await rooms.SayAsync("lobby", "eve", "@blocker, @silent-film, `@silent` and https://example.org/@silent");
+        await rooms.JoinAsync("lobby", "田中");
+        await rooms.SayAsync("lobby", "eve", "＠田中 さん");
         var regretted = await rooms.SayAsync("lobby", "eve", "@silent oops");
         await rooms.DeleteAsync("lobby", "eve", regretted.Seq);
         var mention = await rooms.SayAsync("lobby", "eve", "@AWAY, @online, @reader, @stranger, @eve, @kim ray and @ann lee: look");
@@ -92,8 +97,10 @@ public sealed class FeedTests(ITestOutputHelper output)
         await rooms.ReadUpToAsync("lobby", "reader", mention.Seq);
         await rooms.SayAsync(direct, "eve", "call me");
 
-        await TestCluster.UntilAsync("three are reported", () => _missed.Count, count => count >= 3);
-        Assert.Equal([("away", direct), ("away", "lobby"), ("u17", "lobby")], _missed.Select(m => (m.User, m.Room)).OrderBy(m => $"{m}", StringComparer.Ordinal));
+        await TestCluster.UntilAsync("four are reported", () => _missed.Count, count => count >= 4);
+        Assert.Equal(
+            [("away", direct), ("away", "lobby"), ("u17", "lobby"), ("田中", "lobby")],
+            _missed.Select(m => (m.User, m.Room)).OrderBy(m => $"{m}", StringComparer.Ordinal));
     }
 
     [Fact]

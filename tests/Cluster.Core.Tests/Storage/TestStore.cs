@@ -64,6 +64,7 @@ internal sealed class TestStore : IDisposable
     private void Prepare()
     {
         foreach (var statement in (string[])[.. JournalSchema.Statements(Address), .. RoomSchema.Statements(Address), .. RoomSchema.ForApplications(Address),
+            .. new MentionTables(Address).Statements,
             .. RoomSchema.ForConversations(Address), .. new IndexTables(Address).Statements, .. FileStore.Statements(Address), .. PresenceStore.Statements(Address)]) Execute(statement);
     }
 }

@@ -98,6 +98,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public void Notice(string user) => cluster.Lists.Notice(user);
 
+    public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) =>
+        throw new NotSupportedException("Tested on a real node.");
+
     public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) => throw new NotSupportedException("Tested on a real node.");
 
     public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) => throw new NotSupportedException("Tested on a real node.");

@@ -48,7 +48,7 @@ internal sealed class JoinCodec : IRoomCodec
             join => new() { Attended = join.IsAttended, Device = join.Device, Of = join.GuestLink + 1 ?? 0 },
             wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device, GuestLink = wire.Of > 0 ? wire.Of - 1 : null });
         codecs.Event<JoinedEvent>(
-            "room.joined.v1",
+            RoomWire.Joined,
             joined => new() { Attended = joined.IsAttended, Device = joined.Device, Admin = joined.IsAdmin },
             wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device, IsAdmin = wire.Admin });
     }

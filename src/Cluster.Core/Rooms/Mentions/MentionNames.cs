@@ -1,0 +1,53 @@
+using System.Text;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Users by the ids and display names with which they can be mentioned. Immutable.</summary>
+internal sealed class MentionNames
+{
+    private readonly Dictionary<string, List<string>> _users = new(StringComparer.Ordinal);
+
+    /// <param name="people">Each with a display name or the empty text.</param>
+    public MentionNames(IEnumerable<(string User, string Name)> people)
+    {
+        foreach (var (user, name) in people)
+        {
+            Add(user, user);
+            Add(name, user);
+        }
+    }
+
+    /// <summary>The length of the longest folded name.</summary>
+    public int Longest { get; private set; }
+
+    /// <summary>The form in which names and texts are compared: composed, and without case and width. Accents stay.</summary>
+    public static string Fold(string text)
+    {
+        var folded = new StringBuilder(text.Length);
+        foreach (var rune in NameForm.Of(text).EnumerateRunes()) folded.Append(Fold(rune).ToString());
+        return NameForm.Of(folded.ToString()); // Some letters are composed only in lower case.
+    }
+
+    /// <summary>The users who have a folded name; null for none.</summary>
+    public IReadOnlyList<string>? Find(ReadOnlySpan<char> name) =>
+        _users.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out var users) ? users : null;
+
+    /// <summary>The letters that are listed here are those whose case depends on the language or the globalization mode.</summary>
+    private static Rune Fold(Rune rune) => rune.Value switch
+    {
+        >= '！' and <= '～' => Rune.ToLowerInvariant(new Rune(rune.Value - '！' + '!')),
+        'İ' or 'ı' => new Rune('i'),
+        'ſ' => new Rune('s'),
+        '\u00B5' => new Rune('\u03BC'),
+        '’' => new Rune('\''), // Phones type it for an apostrophe.
+        _ => Rune.ToLowerInvariant(Rune.ToUpperInvariant(rune)),
+    };
+
+    private void Add(string name, string user)
+    {
+        if (name.Length == 0 || Fold(name).TrimStart('@') is not { Length: > 0 } key) return;
+        if (!_users.TryGetValue(key, out var users)) _users[key] = users = [];
+        if (users.Count == 0 || users[^1] != user) users.Add(user);
+        Longest = Math.Max(Longest, key.Length);
+    }
+}

@@ -1,0 +1,67 @@
+using System.Text.RegularExpressions;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Finds the users whom a text mentions by <c>@id</c> or <c>@display name</c>. Pure.</summary>
+internal static partial class MentionParser
+{
+    /// <summary>The most users that one message mentions.</summary>
+    public const int UsersMax = 50;
+
+    /// <summary>Only so many at signs of one message are looked at.</summary>
+    public const int SignsMax = 100;
+
+    public static bool HasSign(string text) => text.AsSpan().ContainsAny('@', '＠');
+
+    /// <summary>The longest name wins: "@Ann Lee" does not mean Ann. Users who share that name are all meant.</summary>
+    public static List<string> UsersIn(string text, MentionNames names)
+    {
+        List<string> users = [];
+        var taken = 0;
+        foreach (var match in Matches(text, names))
+        {
+            if (match.Start < taken) continue;
+            users.AddRange(match.Users.Order(StringComparer.Ordinal).Take(UsersMax));
+            taken = match.End;
+        }
+
+        return [.. users.Distinct().Take(UsersMax)];
+    }
+
+    /// <summary>Also those whose name loses against a longer one. Nobody else can be mentioned by any subset of the names.</summary>
+    public static IEnumerable<string> CandidatesIn(string text, MentionNames names) =>
+        Matches(text, names).SelectMany(match => match.Users);
+
+    /// <summary>From left to right, and at each sign the longest first.</summary>
+    private static IEnumerable<(int Start, int End, IReadOnlyList<string> Users)> Matches(string text, MentionNames names)
+    {
+        if (!HasSign(text)) yield break;
+        var prose = string.Join('\n', NoProse().Replace(text, "\n").Split('\n').Where(HasSign).Select(MentionNames.Fold));
+        var sign = -1;
+        for (var signs = 0; signs < SignsMax && (sign = prose.IndexOf('@', sign + 1)) >= 0; signs++)
+        {
+            if (!WordLimits.IsStart(prose, sign)) continue;
+            for (var end = Math.Min(prose.Length, sign + 1 + names.Longest); end > sign + 1; end--)
+            {
+                if (names.Find(prose.AsSpan()[(sign + 1)..end]) is { } users && WordLimits.IsEnd(prose, sign, end))
+                    yield return (sign, end, users);
+            }
+        }
+    }
+
+    /// <summary>What has no mentions, and what no name reaches across. Code is as in Markdown.</summary>
+    [GeneratedRegex(
+        """
+        # A fenced block of code, which may lack its end
+        ^(?>[ >]*)(?<fence>(?>`{3,}|~{3,})).*?(?:(?>\k<fence>[`~]*)|\z)
+        # A span of code, within one paragraph
+        | (?<![`\\])(?<ticks>(?>`+))(?:(?!\n[ \r]*\n).)*?(?<!`)\k<ticks>(?!`)
+        # A URL with a scheme, or a host name with a path
+        | (?: (?<![a-zA-Z])(?>[a-zA-Z]+):// | (?<![@＠a-zA-Z0-9._-])(?>(?:[a-zA-Z0-9-]+\.)+[a-zA-Z]{2,}(?::[0-9]+)?)/ )
+          (?> [^\s<>"`()\u3001-\u3003\u3008-\u3011（），！？]+ | \([^\s()]*\) )*
+        # The end of a line, and the zero-width space by which people avoid a mention
+        | [\r\n\u2028\u2029] | (?<=[@＠])\u200B
+        """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.ExplicitCapture)]
+    private static partial Regex NoProse();
+}

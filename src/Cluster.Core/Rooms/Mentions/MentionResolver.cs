@@ -1,0 +1,134 @@
+using System.Data.Common;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Resolves messages against the members of their rooms. Thread-safe.</summary>
+/// <remarks>
+/// The names of a large room are kept for a few seconds. They only choose the candidates, who are then read again together with those
+/// who have joined since. So only a member's new display name can be missed, and only for that time.
+/// </remarks>
+internal sealed class MentionResolver(StoreAddress store, StoreReader reader, TimeProvider time)
+{
+    /// <summary>The most members of a room that are read for each batch.</summary>
+    public const int SmallRoomMax = 200;
+
+    public static readonly TimeSpan NamesKeptFor = TimeSpan.FromSeconds(10);
+
+    private const int KeptMembersMax = 200_000;
+    private const int RoomsPerRead = 50;
+
+    private readonly string _journal = store.Table(JournalSchema.Journal);
+    private readonly string _members = store.Table(RoomSchema.Members);
+    private readonly string _name = $"coalesce((SELECT display_name FROM {store.Table(RoomSchema.DisplayNames)} WHERE user_name = m.user_name), '')";
+    private readonly Dictionary<string, LargeRoom> _large = new(StringComparer.Ordinal);
+
+    /// <summary>The mentions of members who had joined when the text was written. Authors do not mention themselves.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<List<Mention>> ResolveAsync(IEnumerable<JournalMessage> messages)
+    {
+        List<Mention> found = [];
+        foreach (var rooms in messages.GroupBy(message => message.Id).Chunk(RoomsPerRead))
+        {
+            var kept = Array.ConvertAll(rooms, room => Kept(room.Key));
+            var members = await MembersAsync([.. rooms.Where((_, index) => kept[index] is null).Select(room => room.Key)]).ConfigureAwait(false);
+            foreach (var (room, large) in rooms.Zip(kept))
+            {
+                var candidates = large is null ? [.. members[room.Key]] : await CandidatesAsync(room, large).ConfigureAwait(false);
+                if (large is null && candidates.Count > SmallRoomMax) Keep(room.Key, candidates);
+                found.AddRange(Resolve(room, candidates));
+            }
+        }
+
+        return found;
+    }
+
+    private static IEnumerable<Mention> Resolve(IEnumerable<JournalMessage> messages, List<Member> members)
+    {
+        var all = NamesOf(members);
+        var byUser = members.ToDictionary(member => member.User, StringComparer.Ordinal);
+        foreach (var message in messages)
+        {
+            var candidates = MentionParser.CandidatesIn(message.Said.Text, all).Distinct().Select(user => byUser[user]);
+            var present = candidates.Where(member => member.Since <= message.WrittenAt).ToList();
+            if (present.Count == 0) continue;
+            foreach (var user in MentionParser.UsersIn(message.Said.Text, NamesOf(present)))
+            {
+                if (user != message.Said.User) yield return new Mention(message, user);
+            }
+        }
+    }
+
+    private static MentionNames NamesOf(List<Member> members) => new(members.Select(member => (member.User, member.Name)));
+
+    private static Member MemberOf(DbDataReader row) => new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetInt64(3), row.GetInt64(4));
+
+    private async Task<ILookup<string, Member>> MembersAsync(List<string> ids)
+    {
+        var statement = new StoreStatement(
+            $"""
+            SELECT m.room, m.user_name, {_name}, m.since, w.head
+            FROM (SELECT id, coalesce((SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = id), 0) AS head
+                FROM {store.Sql.Rows("rooms", "id")} r LIMIT {RoomsPerRead}) w
+            {store.Sql.LookUp(_members, "m", "m.room = w.id")}
+            WHERE m.since > 0
+            """,
+            ("rooms", store.Sql.List(ids)));
+        var members = ids.Count == 0 ? [] : await reader.ReadAsync(statement, MemberOf).ConfigureAwait(false);
+        return members.ToLookup(member => member.Room);
+    }
+
+    private async Task<List<Member>> CandidatesAsync(IGrouping<string, JournalMessage> room, LargeRoom large)
+    {
+        var joins = new StoreStatement(
+            $"SELECT message FROM {_journal} WHERE persistence_id = @room AND sequence_number > @head AND manifest = '{RoomWire.Joined}'",
+            ("room", room.Key), ("head", large.Head));
+        var joined = await reader.ReadAsync(joins, row => RoomWire.ReadEvent(RoomWire.Joined, row.GetFieldValue<byte[]>(0)).Event.User)
+            .ConfigureAwait(false);
+        var users = room.SelectMany(message => MentionParser.CandidatesIn(message.Said.Text, large.Names)).Union(joined).ToList();
+        if (users.Count == 0) return [];
+        var statement = new StoreStatement(
+            $"""
+            SELECT m.room, m.user_name, {_name}, m.since, @head
+            FROM {store.Sql.Rows("users", "id")} w {store.Sql.LookUp(_members, "m", "m.user_name = w.id AND m.room = @room")}
+            WHERE m.since > 0
+            """,
+            ("room", room.Key), ("head", large.Head), ("users", store.Sql.List(users)));
+        return await reader.ReadAsync(statement, MemberOf).ConfigureAwait(false);
+    }
+
+    private LargeRoom? Kept(string id)
+    {
+        lock (_large) return _large.GetValueOrDefault(id) is { } room && IsFresh(room) ? room : null;
+    }
+
+    private void Keep(string id, List<Member> members)
+    {
+        var room = new LargeRoom(NamesOf(members), members.Count, members[0].Head, time.GetTimestamp());
+        lock (_large)
+        {
+            DropOutdatedNames();
+            if (_large.Values.Sum(kept => kept.Members) < KeptMembersMax) _large[id] = room;
+        }
+    }
+
+    /// <summary>Frees the names that are no longer used, which may be those of a user who was erased since.</summary>
+    public void DropOutdatedNames()
+    {
+        lock (_large)
+        {
+            foreach (var (id, room) in _large)
+            {
+                if (!IsFresh(room)) _large.Remove(id);
+            }
+        }
+    }
+
+    private bool IsFresh(LargeRoom room) => time.GetElapsedTime(room.ReadAt) < NamesKeptFor;
+
+    /// <summary>A member as of the room's event <paramref name="Head"/>.</summary>
+    private sealed record Member(string Room, string User, string Name, long Since, long Head);
+
+    private sealed record LargeRoom(MentionNames Names, int Members, long Head, long ReadAt);
+}

@@ -1,0 +1,92 @@
+using System.Text.Json.Nodes;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>The tables of mentions, and the statements that change them. They hold no text.</summary>
+internal sealed class MentionTables(StoreAddress store)
+{
+    private const string Name = "ac_mention";
+
+    private readonly string _journal = store.Table(JournalSchema.Journal);
+
+    /// <summary>A row for each message and mentioned user. Its columns are those of <see cref="JournalMessage"/>.</summary>
+    public string Mentions { get; } = store.Table(Name);
+
+    /// <summary>One row: the journal is resolved up to <c>position</c>. Each change sets a new <c>token</c>, which fences writers.</summary>
+    public string State { get; } = store.Table("ac_mention_state");
+
+    public IReadOnlyList<string> Statements =>
+    [
+        $"""
+        CREATE TABLE IF NOT EXISTS {Mentions}(
+            position BIGINT NOT NULL, user_name TEXT NOT NULL, room TEXT NOT NULL, seq BIGINT NOT NULL,
+            written_at BIGINT NOT NULL, author TEXT NOT NULL, PRIMARY KEY(position, user_name))
+        """,
+        $"CREATE INDEX IF NOT EXISTS {Name}_user ON {Mentions}(user_name, position)",
+        $"CREATE INDEX IF NOT EXISTS {Name}_room ON {Mentions}(user_name, room, seq)",
+        $"CREATE TABLE IF NOT EXISTS {State}(one INTEGER PRIMARY KEY CHECK (one = 1), position BIGINT NOT NULL, token BIGINT NOT NULL)",
+        $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
+    ];
+
+    /// <summary>The condition that the mention <c>m</c> belongs to the user's present membership.</summary>
+    public string IsOfMembership =>
+        $"""
+        (SELECT since FROM {store.Table(RoomSchema.Members)} WHERE user_name = m.user_name AND room = m.room) BETWEEN 1 AND m.written_at
+        """;
+
+    /// <summary>Rows as one parameter for <see cref="SqlDialect.JsonElements"/>.</summary>
+    public static string Json(IEnumerable<JsonArray> rows) => new JsonArray([.. rows]).ToJsonString();
+
+    /// <summary>The statements of one commit that stores a batch and moves the position.</summary>
+    /// <remarks>They change nothing if another writer came between, or if the database has lost the batch's last row.</remarks>
+    /// <param name="token">The token that was read before the batch.</param>
+    /// <param name="last">The last row of the batch.</param>
+    /// <param name="changed">The positions of messages whose stored mentions are outdated.</param>
+    /// <param name="found">The new mentions.</param>
+    public IEnumerable<StoreStatement> Advance(
+        long token, (long Position, long Created) last, IReadOnlyCollection<long> changed, IReadOnlyCollection<Mention> found)
+    {
+        (string, object) next = ("next", Random.Shared.NextInt64());
+        var hasWon = $"EXISTS (SELECT 1 FROM {State} WHERE token = @next)";
+        yield return new(
+            $"""
+            UPDATE {State} SET position = @last, token = @next
+            WHERE token = @token AND EXISTS (SELECT 1 FROM {_journal} WHERE ordering = @last AND created = @created)
+            """,
+            ("token", token), next, ("last", last.Position), ("created", last.Created));
+        if (changed.Count > 0)
+            yield return new($"DELETE FROM {Mentions} WHERE position IN ({string.Join(',', changed)}) AND {hasWon}", next);
+        if (found.Count == 0) yield break;
+        yield return new(
+            $"""
+            INSERT INTO {Mentions}
+            SELECT CAST(value->>0 AS BIGINT), value->>1, value->>2, CAST(value->>3 AS BIGINT), CAST(value->>4 AS BIGINT), value->>5
+            FROM {store.Sql.JsonElements("rows")}
+            WHERE {hasWon}
+            ON CONFLICT DO NOTHING
+            """,
+            ("rows", Json(found.Select(RowOf))), next);
+    }
+
+    /// <summary>The condition that the row <c>m</c> is of no more use: its message has expired, or its user has left.</summary>
+    public string IsObsolete =>
+        $"""
+        NOT (coalesce({IsOfMembership}, FALSE)
+            AND coalesce((SELECT NOT deleted FROM {_journal} WHERE ordering = m.position), FALSE))
+        """;
+
+    /// <summary>Deletes the mentions of a user and by that user, and fences off a batch that still has some.</summary>
+    public StoreStatement[] Forget(string user) =>
+    [
+        new($"UPDATE {State} SET token = @next", ("next", Random.Shared.NextInt64())),
+        new($"DELETE FROM {Mentions} WHERE user_name = @user OR author = @user", ("user", user)),
+    ];
+
+    private static JsonArray RowOf(Mention mention)
+    {
+        var message = mention.Message;
+        return new JsonArray(message.Position, mention.User, message.Id, message.Item.Seq, message.WrittenAt, message.Said.User);
+    }
+}

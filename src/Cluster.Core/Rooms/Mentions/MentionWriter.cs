@@ -1,0 +1,77 @@
+using System.Data.Common;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Follows the journal and stores its mentions. One call at a time; two writers on one database only waste work.</summary>
+/// <remarks>It reads after the commit, so it also covers what older releases write, and no message waits for it.</remarks>
+/// <param name="journal">What it reads.</param>
+/// <param name="write">Commits its statements, together with the events of rooms.</param>
+internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> write)
+{
+    public const int PositionsPerStep = 5_000;
+
+    /// <summary>Bounds how long rooms wait for a commit that they share with a step.</summary>
+    private const int MentionsPerCommit = 2_000;
+
+    private const int RowsPerTidying = 2_000;
+
+    private readonly StoreAddress _store = journal.Store;
+    private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
+    private readonly MentionTables _tables = new(journal.Store);
+    private int _positions = PositionsPerStep;
+    private long _tidied;
+
+    /// <summary>Resolves the next rows of the journal. True if more may be waiting.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<bool> StepAsync(CancellationToken stop)
+    {
+        var statement = new StoreStatement(
+            $"""
+            SELECT s.position, s.token, j.ordering, j.created, count(*) OVER ()
+            FROM {_tables.State} s CROSS JOIN (
+                SELECT ordering, created FROM {_store.Table(JournalSchema.Journal)}
+                WHERE ordering > (SELECT position FROM {_tables.State})
+                    AND {_store.Sql.Position}(persistence_id, '{RoomJournal.ProbePrefix}') <> 1
+                ORDER BY ordering LIMIT {_positions}) j
+            ORDER BY j.ordering DESC LIMIT 1
+            """);
+        var next = await _reader.ReadAsync(
+            statement,
+            row => (After: row.GetInt64(0), Token: row.GetInt64(1), Last: (Position: row.GetInt64(2), Created: row.GetInt64(3)), Rows: row.GetInt64(4)))
+            .ConfigureAwait(false);
+        if (next is not [var range]) return false;
+
+        await JournalPositions.SettleAsync(_store, _reader, stop).ConfigureAwait(false);
+        var source = new MentionSource(_store, _reader, journal.OldestTicks);
+        var (messages, changed) = await source.ChangesAsync(range.After, range.Last.Position).ConfigureAwait(false);
+        var found = await journal.Mentions.Resolver.ResolveAsync(messages).ConfigureAwait(false);
+        var isFull = range.Rows == _positions;
+
+        // The size of the steps follows the density of mentions.
+        _positions = (int)Math.Clamp(range.Rows * MentionsPerCommit / 2 / Math.Max(1, found.Count), 1, PositionsPerStep);
+        if (found.Count > MentionsPerCommit) return true;
+
+        await WriteAsync([.. _tables.Advance(range.Token, range.Last, changed, found)], found.Count, stop).ConfigureAwait(false);
+        return isFull;
+    }
+
+    /// <summary>Deletes the rows of expired messages and of ended memberships, in the next slice of the table. No read returns them.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task TidyAsync(CancellationToken stop)
+    {
+        var slice = await _reader.ReadAsync(
+            new($"SELECT position, {_tables.IsObsolete} FROM {_tables.Mentions} m WHERE position > @after ORDER BY position LIMIT {RowsPerTidying}",
+                ("after", _tidied)),
+            row => (Position: row.GetInt64(0), IsObsolete: row.GetBoolean(1))).ConfigureAwait(false);
+        _tidied = slice.Count == RowsPerTidying ? slice[^1].Position - 1 : 0;
+        var obsolete = slice.Where(row => row.IsObsolete).Select(row => row.Position).ToHashSet();
+        if (obsolete.Count == 0) return;
+        var delete = $"DELETE FROM {_tables.Mentions} AS m WHERE position IN ({string.Join(',', obsolete)}) AND {_tables.IsObsolete}";
+        await WriteAsync([new(delete)], obsolete.Count, stop).ConfigureAwait(false);
+    }
+
+    private Task WriteAsync(IReadOnlyList<StoreStatement> statements, int rows, CancellationToken stop) =>
+        write(new StatementWork(statements, stop) { Weight = 1 + rows });
+}
