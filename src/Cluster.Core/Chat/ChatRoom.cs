@@ -48,6 +48,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     bool IRoomRules.IsClosed => _isClosed;
 
+    bool IRoomRules.MayType(string user) => JoinedSeq(user) > 0 && !IsBlocked(user);
+
     IRoomState? IRoomRules.StateFor(string user) => _pinned.Seqs.IsEmpty ? null : _pinned;
 
     RoomDecision IRoomRules.Decide(RoomCommand command, long nowUnixMs) => Decide(command);
@@ -60,6 +62,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         BlockCommand block => Block(block),
         _ when _blockers.Count > 0 && IsBlocked(command) => RoomRefusal.Blocked,
         CreateCommand or JoinCommand when _createdBy is null => Make(command),
+        SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User) =>
+            first.Found.Count < first.Files.Count ? RoomRefusal.NoSuchFile : new RoomDecision(first.ToEvent()) { First = new CreatedEvent(first.User) },
         CreateCommand => RoomRefusal.RoomExists,
         JoinCommand join => Join(join),
         LeaveCommand leave => Leave(leave.User),
@@ -132,8 +136,10 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         : _blockers.Contains(block.User) == block.IsOff ? new BlockedEvent(block.User, block.IsOff)
         : default(RoomDecision);
 
+    private bool IsBlocked(string user) => _blockers.Count > 0 && RoomKey.IsConversationOf(key, user) && _blockers.Contains(RoomKey.OtherOf(key, user));
+
     /// <summary>A blocked user may still read, and take back what they wrote.</summary>
-    private bool IsBlocked(RoomCommand command) => _blockers.Contains(RoomKey.OtherOf(key, command.User)) && RoomKey.PeopleOf(key).Contains(command.User)
+    private bool IsBlocked(RoomCommand command) => IsBlocked(command.User)
         && command is not (LeaveCommand or DeleteCommand or ReactCommand { IsOff: true }) && (command is not JoinCommand || _createdBy is null);
 
     private RoomDecision Make(RoomCommand command)
@@ -180,7 +186,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         {
             RoomAct.Invite when _banned.Contains(manage.Whom) => (RoomRefusal.Removed, false),
             RoomAct.Invite when _invited.Count >= ListedMax => (RoomRefusal.RoomFull, false),
-            RoomAct.Invite => (RoomRefusal.None, whom is null && !_invited.ContainsKey(manage.Whom)),
+            RoomAct.Invite => (RoomRefusal.None, whom is null && (manage.Renews || !_invited.ContainsKey(manage.Whom))),
             RoomAct.Ban when _banned.Count >= ListedMax => (RoomRefusal.RoomFull, false),
             RoomAct.Ban => (RoomRefusal.None, !_banned.Contains(manage.Whom)),
             RoomAct.Forgive => (_banned.Contains(manage.Whom) ? RoomRefusal.None : RoomRefusal.NobodyThere, true),
@@ -246,7 +252,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 return Remove(managed.Whom);
             case RoomAct.Ban:
                 _banned.Add(managed.Whom);
-                return Remove(managed.Whom);
+                var wasListed = _members.ContainsKey(managed.Whom) || _invited.ContainsKey(managed.Whom);
+                var changes = Remove(managed.Whom);
+                return wasListed ? changes : []; // Else anybody could notify anybody, by banning them over and over.
             case RoomAct.Forgive:
                 _banned.Remove(managed.Whom);
                 return [];

@@ -32,6 +32,7 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
     private readonly RoomSubscriptions _subscriptions;
     private readonly PresenceHoldings _holdings = new();
     private readonly PresenceWatches _watches = new();
+    private readonly CallOrder<(string User, string Room)> _hiding = new();
     private readonly ITimer _clock;
     private readonly Lock _reconnecting = new();
     private volatile Life? _life;
@@ -141,7 +142,25 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
 
     public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") => ReadAsync(() => _journal.Conversations.BlockedByAsync(user, other));
 
-    public Task<bool> HideAsync(string room, string user, long upTo) => WriteAsync(_journal.Conversations.Hide(room, user, upTo));
+    public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) =>
+        ReadAsync(() => _journal.Lists.BlockedInvitations.OfAsync(user, room));
+
+    public async Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer)
+    {
+        using var turn = _hiding.Enter((command.User, room));
+        await turn.Ready.ConfigureAwait(false);
+        var reply = await answer.ConfigureAwait(false);
+        if (reply.Refusal != RoomRefusal.None || reply.Members == 0) return true;
+        if (command is LeaveCommand) return await WriteAsync(_journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
+        if (reply.Remark != ReplyRemark.AlreadyIn) return true; // The join that created it, or a retry of that.
+
+        // Pages join every room that they list, so most joins must not write.
+        if (await ReadAsync(() => _journal.Conversations.HidersAsync(room)).ConfigureAwait(false) is not { } hiders) return false;
+        if (!hiders.Contains(command.User)) return true;
+        if (!await WriteAsync(_journal.Conversations.Show(room, command.User)).ConfigureAwait(false)) return false;
+        Notice(command.User);
+        return true;
+    }
 
     public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) => ReadAsync(() => _journal.Catalog.FindAsync(room));
 

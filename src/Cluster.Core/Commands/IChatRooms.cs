@@ -30,7 +30,7 @@ public interface IChatRooms
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<RoomReply> JoinAsync(string room, string user, CancellationToken cancel = default);
 
-    /// <summary>Ends the user's membership. A direct conversation is hidden from the user's list until its next event.</summary>
+    /// <summary>Ends the user's membership. A direct conversation is hidden from the user's list until its next message, or their join.</summary>
     /// <returns>The sequence number of the leave, or 0 if the user was not a member.</returns>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<RoomReply> LeaveAsync(string room, string user, CancellationToken cancel = default);
@@ -41,7 +41,8 @@ public interface IChatRooms
     /// <param name="text">At most 8,000 UTF-16 code units.</param>
     /// <param name="once">
     /// An idempotency key that the application keeps with the message. A retry with the same key within a day, even from another
-    /// process, does not send the message twice, unless 65,536 other keys were used in the room since.
+    /// process, does not send the message twice, unless 65,536 other keys were used in the room since. The key alone counts: a call with a
+    /// used key returns the first message's sequence number, even if its text or user differs.
     /// </param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The message's sequence number; rejected if the user is not a member or the text is too long.</returns>

@@ -51,19 +51,20 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
         if (needed is not null && UnlessAllHave(needed, context.Host) is { } unknown) return unknown;
         if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax) return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
 
-        if (InviteeOf(Command) is { } invitee && !context.Caller.IsTrusted)
+        var command = AsSent(context);
+        if (Invitations.InviteeOf(command) is { } invitee && !context.Caller.IsTrusted)
         {
-            var blocked = await context.Host.BlockedByAsync(invitee, Command.User).ConfigureAwait(false);
-            if (blocked is not []) return blocked is null ? Rejections.DatabaseUnavailable() : Rejections.Of(RoomRefusal.Blocked, Room!);
+            (command, var blocked) = await Invitations.CheckAsync(Room!, command, invitee, context.Host).ConfigureAwait(false);
+            if (blocked is not null) return blocked;
         }
 
-        var reply = await (context.Caller.IsTrusted
-            ? context.Host.ExecuteAsync(Room!, AsSent(context), Id, After)
-            : context.Host.ExecuteForClientAsync(Room!, AsSent(context), Id, After, ContinuesInline)).ConfigureAwait(false);
-        if (!ChangesOwnList(Command, reply)) return Result.Of(reply);
-        var hides = Command is LeaveCommand && RoomKey.KindOf(Room!) == RoomKind.Direct && reply.Members > 0;
-        if (hides && !await context.Host.HideAsync(Room!, Command.User, reply.Head).ConfigureAwait(false)) return Rejections.DatabaseUnavailable();
-        context.Host.Notice(Command.User);
+        var answer = context.Caller.IsTrusted
+            ? context.Host.ExecuteAsync(Room!, command, Id, After)
+            : context.Host.ExecuteForClientAsync(Room!, command, Id, After, ContinuesInline);
+        var hidesOrShows = command is JoinCommand or LeaveCommand && RoomKey.IsConversationOf(Room!, command.User);
+        if (hidesOrShows && !await context.Host.HideOrShowAsync(Room!, command, answer).ConfigureAwait(false)) return Rejections.DatabaseUnavailable();
+        var reply = await answer.ConfigureAwait(false);
+        if (ChangesOwnList(Command, reply)) context.Host.Notice(Command.User);
         return Result.Of(reply);
     }
 
@@ -74,17 +75,10 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     public async Task<Result<RoomReply>> RejectAsync(RequestContext context, Rejection rejection)
     {
         if (rejection.RetryAfterMs is not null) return rejection;
-        var standIn = new FilteredCommand(Command.User) { MarkAsSent = Command.Fingerprint };
+        var standIn = new FilteredCommand(Command.User) { MarkAsSent = Command.Fingerprint, HasKey = Command.HasKey };
         var result = await (this with { Command = standIn }).HandleAsync(context).ConfigureAwait(false);
         return result is { Rejection.Code: NotSupported } or { Value.Refusal: RoomRefusal.Filtered } ? rejection : result;
     }
-
-    private static string? InviteeOf(RoomCommand command) => command switch
-    {
-        ManageCommand { Act: RoomAct.Invite } manage => manage.Whom,
-        ConferenceCommand.Do { Act: ConferenceAct.Invite } act => act.Whom,
-        _ => null,
-    };
 
     /// <summary>With what the caller is, and with what only a cluster of updated nodes can do.</summary>
     private RoomCommand AsSent(RequestContext context)

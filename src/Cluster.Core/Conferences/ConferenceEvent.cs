@@ -48,6 +48,8 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
 
         public override bool EndsMembershipOf(string user) => Act == ConferenceAct.End || (Act == ConferenceAct.Remove && user == Whom);
 
+        public override bool Invites(string user) => Act == ConferenceAct.Invite && user == Whom;
+
         public override EventFacts Describe() => new(RoomEntryKind.Did)
         {
             Act = Act,

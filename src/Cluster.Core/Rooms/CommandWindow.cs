@@ -48,6 +48,9 @@ internal sealed class CommandWindow
     private readonly LinkedList<Client> _byUse = new(); // Those with commands, the longest idle first.
     private readonly Queue<ClientId> _refusedOnly = new(); // Some have had a command executed since.
 
+    /// <summary>Events whose commands lose their marks with the next snapshot. Finding one by its event would search all clients.</summary>
+    private HashSet<long>? _unmarked;
+
     /// <summary>Clients that something is remembered of.</summary>
     public int Clients => _clients.Count;
 
@@ -60,7 +63,7 @@ internal sealed class CommandWindow
         if (!_clients.TryGetValue(id.Client, out var client)) return CommandKnowledge.Fresh;
         if (client.Find(id.Sequence) is { } found)
         {
-            executed = found;
+            executed = WithoutLostMark(found);
             return CommandKnowledge.Repeat;
         }
         return id.Sequence <= client.LowWater ? CommandKnowledge.TooOld : id.Sequence < client.HandledUpTo ? CommandKnowledge.Overtaken : CommandKnowledge.Fresh;
@@ -96,11 +99,8 @@ internal sealed class CommandWindow
         while (Count > PerRoomMax && atUnixMs - _byUse.First!.Value.LastUnixMs > RepeatedWithinMs) ForgetLongestIdle();
     }
 
-    /// <summary>By the mark one could guess a text that was deleted.</summary>
-    public void Unmark(CommandId id)
-    {
-        if (_clients.TryGetValue(id.Client, out var client)) client.Unmark(id.Sequence);
-    }
+    /// <summary>Forgets the mark of an event's command. By the mark one could guess a text that was deleted.</summary>
+    public void Unmark(long seq) => (_unmarked ??= []).Add(seq);
 
     /// <summary>Drops clients that were silent for longer than the retention.</summary>
     public void Expire(long nowUnixMs)
@@ -109,7 +109,16 @@ internal sealed class CommandWindow
     }
 
     /// <summary>For a snapshot, the longest idle first.</summary>
-    public IReadOnlyList<ClientCommands> Save() => [.. _byUse.Select(c => new ClientCommands(c.Id, c.LowWater, c.LastUnixMs, [.. c.Commands]))];
+    public IReadOnlyList<ClientCommands> Save()
+    {
+        if (_unmarked is not null)
+        {
+            foreach (var commands in _byUse.Select(client => client.Commands))
+                for (var i = 0; i < commands.Count; i++) commands[i] = WithoutLostMark(commands[i]);
+            _unmarked = null;
+        }
+        return [.. _byUse.Select(c => new ClientCommands(c.Id, c.LowWater, c.LastUnixMs, [.. c.Commands]))];
+    }
 
     /// <summary>Takes a snapshot's clients into an empty window.</summary>
     public void Restore(IEnumerable<ClientCommands> clients)
@@ -125,6 +134,8 @@ internal sealed class CommandWindow
             _byUse.AddLast(client.Place);
         }
     }
+
+    private ExecutedCommand WithoutLostMark(ExecutedCommand command) => _unmarked?.Contains(command.Seq) == true ? command with { Mark = 0 } : command;
 
     private void ForgetLongestIdle()
     {
@@ -156,11 +167,6 @@ internal sealed class CommandWindow
         {
             var at = IndexOf(sequence);
             return at >= 0 ? Commands[at] : null;
-        }
-
-        public void Unmark(long sequence)
-        {
-            if (IndexOf(sequence) is >= 0 and var at) Commands[at] = Commands[at] with { Mark = 0 };
         }
 
         /// <summary>Returns by how much the window grew.</summary>

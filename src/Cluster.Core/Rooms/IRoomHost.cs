@@ -59,8 +59,14 @@ internal interface IRoomHost
     /// <summary>Whom a user has blocked; only <paramref name="other"/>, if that is given. Null: the database is unavailable.</summary>
     Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "");
 
-    /// <summary>Takes a conversation off a user's list until it has a later event; false: the database is unavailable.</summary>
-    Task<bool> HideAsync(string room, string user, long upTo);
+    /// <summary>The room's journal id if the user's invitation to it is by a blocked user, else nothing. Null: the database is unavailable.</summary>
+    Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room);
+
+    /// <summary>
+    /// Takes a conversation off the user's list once their leave is answered, or puts it back once their join is. Calls take effect in
+    /// their order. False: the database is unavailable.
+    /// </summary>
+    Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer);
 
     /// <summary>Tells a user's connections that their list of rooms has changed. It may get lost.</summary>
     void Notice(string user);

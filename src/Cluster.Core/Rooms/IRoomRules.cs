@@ -15,6 +15,9 @@ internal interface IRoomRules
     /// <summary>Nobody speaks in it.</summary>
     bool IsClosed => false;
 
+    /// <summary>Whether its subscribers are told that the user is typing.</summary>
+    bool MayType(string user) => JoinedSeq(user) > 0;
+
     /// <summary>It has ended, and the user may still read its history.</summary>
     bool ReadsAfterEnd(string user) => false;
 

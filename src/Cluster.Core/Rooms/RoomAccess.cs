@@ -32,6 +32,9 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     /// <summary>The first event that a member of a chat room may read.</summary>
     public static long FirstOf(RoomKind kind, long since) => kind == RoomKind.Private ? since : 1;
 
+    /// <summary>Both users of a conversation may upload before it exists, since its first message may carry a file.</summary>
+    public static bool MayUpload(string room, string user, RoomStanding standing) => standing.JoinedSeq > 0 || RoomKey.IsConversationOf(room, user);
+
     public bool Covers(long seq) => IsMember && seq >= From && seq <= Head;
 
     /// <summary>The nearest cursor from which a stream or a page may go on. One beyond the head would skip the end of the membership.</summary>

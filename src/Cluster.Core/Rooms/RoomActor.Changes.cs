@@ -55,11 +55,7 @@ internal abstract partial class RoomActor
         if (stored.Event is not ChangedEvent changed) return stored;
         var seq = _memory.Head;
         var now = message with { Event = changed.Apply((SaidEvent)message.Event, seq) };
-        if (changed is not ReactedEvent)
-        {
-            _memory.Unmark(message.Command);
-            now = now with { Mark = 0 };
-        }
+        if (changed.RemovesText) now = now with { Mark = 0 };
         var rewrite = _journal.Rows.Rewrite(_room, changed.Of, now);
         return changed is DeletedEvent && message.Event is SaidEvent { Files.Count: > 0 } said
             ? stored with { Beside = [rewrite, _journal.Files.Delete(_room, changed.Of)], Dropped = said.Files }

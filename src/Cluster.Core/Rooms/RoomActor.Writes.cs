@@ -29,7 +29,7 @@ internal abstract partial class RoomActor
         if (_snapshot is null && SnapshotRule.IsDue(_memory.Head - _snapshotSeq, _memory.Size)) _snapshot = (_memory.Head, _memory.Save(nowUnixMs));
         if (message is not null) stored = WithMessage(stored, message);
         else if (stored.Event is SaidEvent { Files: { Count: > 0 } files }) stored = stored with { Beside = [_journal.Files.Say(_room, _memory.Head, files)] };
-        else if (_journal.Rows.With(_room, stored) is { Count: > 0 } beside) stored = stored with { Beside = beside };
+        else if (_journal.Rows.With(_room, stored, _memory.Head) is { Count: > 0 } beside) stored = stored with { Beside = beside };
         (_unwritten ??= []).Add(stored);
     }
 
@@ -87,6 +87,7 @@ internal abstract partial class RoomActor
         _outbox.Publish(stored, _committed);
         foreach (var change in stored.Changes)
             if (change.User.Length > 0 && change.User != stored.Event.User) _setup.Notice(change.User);
+        _conversation?.Committed(stored, _committed);
         if (stored.Dropped.Count > 0) _journal.Files.Drop(stored.Dropped);
         if (_snapshot is not { } taken || taken.Seq != _committed) return;
         var before = _snapshotSeq;

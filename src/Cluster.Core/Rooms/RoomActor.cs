@@ -22,6 +22,7 @@ internal abstract partial class RoomActor : UntypedActor
     private readonly RoomMemory _memory;
     private readonly Queue<PendingReply> _pending = new();
     private readonly RoomOutbox _outbox;
+    private readonly ConversationNotices? _conversation;
     private List<PendingReply> _unsure = [];
     private List<PendingReply> _comparing = [];
     private CallSpans? _spans;
@@ -38,6 +39,7 @@ internal abstract partial class RoomActor : UntypedActor
         (_room, _id, _setup, _journal, _since) = (room, RoomJournal.IdOf(room), setup, setup.Journal, setup.Journal.Losses);
         _outbox = new RoomOutbox(room, Context, setup.Post, setup.Time);
         _memory = new RoomMemory(rules);
+        _conversation = ConversationNotices.Of(room, setup, _store);
     }
 
     private string Called => RoomKey.Describe(_room, asBeginning: true);
@@ -95,7 +97,7 @@ internal abstract partial class RoomActor : UntypedActor
             case Found found:
                 Change(found);
                 break;
-            case RoomTyping typing when _leaving is null && _memory.Standing(typing.User).JoinedSeq > 0:
+            case RoomTyping typing when _leaving is null && _memory.MayType(typing.User):
                 _outbox.Broadcast(typing);
                 break;
             case RoomQuestion question when Hindrance is { } why:
@@ -165,6 +167,7 @@ internal abstract partial class RoomActor : UntypedActor
         }
         var now = NowUnixMs;
         var turn = _memory.Take(call.Command, call.Id, call.After, now);
+        _conversation?.Decided(call.Command, _memory.Head);
         var pending = new PendingReply(_memory.Head, asker, new RoomAnswer(call.Number, turn.Reply, null, turn.Failure));
         if (turn.Stored is { } stored)
         {

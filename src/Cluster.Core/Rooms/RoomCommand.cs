@@ -14,6 +14,9 @@ internal abstract record RoomCommand(string User)
     /// <summary>Replaces <see cref="Mark"/> where the caller sent something else, such as a text before a filter rewrote it; 0 for none.</summary>
     public uint MarkAsSent { get; init; }
 
+    /// <summary>Its id comes from a key that the caller chose, and may choose again. A connection numbers its commands instead.</summary>
+    public bool HasKey { get; init; }
+
     /// <summary>What the room remembers it by.</summary>
     public uint Fingerprint => MarkAsSent == 0 ? Mark : MarkAsSent;
 

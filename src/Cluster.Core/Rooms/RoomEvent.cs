@@ -12,6 +12,9 @@ internal abstract record RoomEvent(string User)
     /// <summary>Whether a user is no member any more after it.</summary>
     public virtual bool EndsMembershipOf(string user) => false;
 
+    /// <summary>Whether it is an invitation of that user.</summary>
+    public virtual bool Invites(string user) => false;
+
     /// <summary>Its one description, for programs, clients, webhooks and the user export.</summary>
     public abstract EventFacts Describe();
 }

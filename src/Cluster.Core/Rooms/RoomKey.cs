@@ -5,9 +5,11 @@ namespace ActorCluster.Rooms;
 /// <summary>All that is led like a room lies in one name space: public rooms under their names, others behind a mark that nobody can type.</summary>
 internal static class RoomKey
 {
+    /// <summary>Separates the two users in the key of a conversation.</summary>
+    public const char Between = '\u0001';
+
     private const char PrivateMark = '\u0003';
     private const char DirectMark = '\u0004';
-    private const char Between = '\u0001';
 
     public static RoomKind KindOf(string key) => key.Length == 0 ? RoomKind.Public : key[0] switch
     {
@@ -30,6 +32,9 @@ internal static class RoomKey
 
     /// <summary>Both people of a conversation; one name where somebody talks to himself.</summary>
     public static IReadOnlyList<string> PeopleOf(string directKey) => [.. directKey[1..].Split(Between).Distinct(StringComparer.Ordinal)];
+
+    /// <summary>Whether a room is a conversation, and the user one of its two.</summary>
+    public static bool IsConversationOf(string key, string user) => KindOf(key) == RoomKind.Direct && PeopleOf(key).Contains(user);
 
     /// <summary>The other user of a conversation; the same one in a note to oneself.</summary>
     public static string OtherOf(string directKey, string user) => PeopleOf(directKey).FirstOrDefault(one => one != user) ?? user;

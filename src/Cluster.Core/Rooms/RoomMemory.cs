@@ -49,8 +49,8 @@ internal sealed class RoomMemory(IRoomRules rules)
         var isOvertaken = false;
         switch (_window.Find(id, out var executed))
         {
-            case CommandKnowledge.Repeat when after != IRoomHost.Unordered && executed.Mark != 0 && executed.Mark != command.Fingerprint:
-                return new RoomTurn(null, null, new RoomFailure(HostFailure.IdUsed, $"Command {id.Sequence} was another one. This client shares its token with a second one; reconnect without the token."), IsSure: true);
+            case CommandKnowledge.Repeat when after != IRoomHost.Unordered && !IsRetry(command, executed):
+                return new RoomTurn(null, null, new RoomFailure(HostFailure.IdUsed, WhyUsed(command, executed)), IsSure: true);
             case CommandKnowledge.Repeat:
                 // Whether he is still a member must be sure: it opens the room's stream to him.
                 return command is JoinCommand or CreateCommand
@@ -86,14 +86,33 @@ internal sealed class RoomMemory(IRoomRules rules)
         return new RoomTurn(stored, new RoomReply(RoomRefusal.None, seq, Members) { Head = Head }) { Several = all };
     }
 
+    /// <summary>
+    /// Without a fingerprint, a retry cannot be told from another message. A connection never uses a number twice, so its message counts as
+    /// the retry, while a key is rejected. The former engine kept no fingerprints of joins and leaves: those count if their effect holds.
+    /// </summary>
+    private bool IsRetry(RoomCommand command, ExecutedCommand executed) => executed.Mark != 0
+        ? executed.Mark == command.Fingerprint
+        : !command.HasKey && command switch
+        {
+            SayCommand or FilteredCommand => true,
+            CreateCommand or JoinCommand => _room.JoinedSeq(command.User) == executed.Seq,
+            LeaveCommand => _room.JoinedSeq(command.User) == 0,
+            _ => false,
+        };
+
+    private static string WhyUsed(RoomCommand command, ExecutedCommand executed) =>
+        !command.HasKey ? $"Command {executed.Sequence} was another one. This client shares its token with a second one; reconnect without the token."
+        : executed.Mark != 0 ? "This idempotency key was used for another request. Give each request a key of its own."
+        : $"This idempotency key was used for item {executed.Seq}, which has been edited or deleted since. A new request needs a new key.";
+
     private RoomReply WithoutEffect(RoomDecision decision) => new(decision.Refusal, decision.KnownSeq, Members)
     {
         Head = Head,
         Remark = decision.IsHostAway ? ReplyRemark.HostAway : decision.KnownSeq > 0 ? ReplyRemark.AlreadyIn : ReplyRemark.None,
     };
 
-    /// <summary>The text of that command is gone: nothing is to tell of it.</summary>
-    public void Unmark(CommandId id) => _window.Unmark(id);
+    /// <inheritdoc cref="IRoomRules.MayType" />
+    public bool MayType(string user) => _room.MayType(user);
 
     /// <summary>What the room does of its own accord; null for nothing.</summary>
     public StoredEvent? Act(RoomCommand command, long nowUnixMs) => _room.Decide(command, nowUnixMs).Event is { } happened ? Record(happened, default, 0, nowUnixMs) : null;
@@ -144,6 +163,7 @@ internal sealed class RoomMemory(IRoomRules rules)
         Head = seq;
         _headAt = atUnixMs;
         if (happened is SaidEvent) _messages++;
+        else if (happened is ChangedEvent { RemovesText: true } changed) _window.Unmark(changed.Of);
         if (id != default) _window.NoteExecuted(id, seq, Members, atUnixMs, mark);
         return changes;
     }

@@ -23,7 +23,7 @@ internal sealed class RoomRows
         var (members, titles) = (store.Table(RoomSchema.Members), store.Table(RoomSchema.Titles));
         // Who was invited begins to read at his join; who gets another role goes on where he was.
         _set = $"""
-            INSERT INTO {members}(user_name, room, since, role, read_to) VALUES(@user, @room, @since, @role, @since)
+            INSERT INTO {members}(user_name, room, since, role, read_to) VALUES(@user, @room, @since, @role, @read)
             ON CONFLICT (user_name, room) DO UPDATE SET since = excluded.since, role = excluded.role, read_to = CASE WHEN {RoomSchema.Members}.since = 0 THEN excluded.read_to ELSE {RoomSchema.Members}.read_to END
             """;
         _remove = $"DELETE FROM {members} WHERE user_name = @user AND room = @room";
@@ -42,11 +42,11 @@ internal sealed class RoomRows
     }
 
     /// <summary>For an event that is about to be written; most need none.</summary>
-    public IReadOnlyList<StoreStatement> With(string room, StoredEvent stored)
+    public IReadOnlyList<StoreStatement> With(string room, StoredEvent stored, long seq)
     {
         if (stored is { Changes.Count: 0, Event: not (CreatedEvent or ManagedEvent or DataSetEvent or BlockedEvent) }) return [];
         var id = RoomJournal.IdOf(room);
-        var statements = stored.Changes.Select(change => Member(id, change)).ToList();
+        var statements = stored.Changes.Select(change => Member(id, change, seq)).ToList();
         switch (stored.Event)
         {
             case CreatedEvent created:
@@ -70,10 +70,12 @@ internal sealed class RoomRows
     /// <summary>How somebody stands to a room.</summary>
     /// <param name="id">Of the room's journal.</param>
     /// <param name="change">What is to be noted.</param>
-    public StoreStatement Member(string id, MemberChange change) =>
+    /// <param name="seq">The event that causes it. It is kept for an invitation, to find its sender.</param>
+    public StoreStatement Member(string id, MemberChange change, long seq = 0) =>
         change is { User: "" } ? new StoreStatement(_removeAll, ("room", id))
         : change.IsGone ? new StoreStatement(_remove, ("user", change.User), ("room", id))
-        : new StoreStatement(_set, ("user", change.User), ("room", id), ("since", change.Since), ("role", (int)change.Role));
+        : new StoreStatement(
+            _set, ("user", change.User), ("room", id), ("since", change.Since), ("role", (int)change.Role), ("read", change.Since > 0 ? change.Since : seq));
 
     /// <summary>A message reads otherwise from now on, in old pages too.</summary>
     public StoreStatement Rewrite(string room, long seq, StoredEvent message) =>

@@ -5,7 +5,7 @@ namespace ActorCluster.Rooms;
 /// <summary>Tables that make rooms findable by their people. They change with the events of which they tell. Rooms stand there under the ids of their journals.</summary>
 internal static class RoomSchema
 {
-    /// <summary>One row for each person and room; <c>since</c> is 0 for who is invited.</summary>
+    /// <summary>One row for each person and room; for an invited user, <c>since</c> is 0 and <c>read_to</c> is the invitation's event.</summary>
     public const string Members = "ac_member";
 
     /// <summary>What rooms are shown as, where that is not their name.</summary>
@@ -20,7 +20,7 @@ internal static class RoomSchema
     /// <summary>Who has blocked whom. The conversation enforces it; this copy is for invitations and lists.</summary>
     public const string Blocks = "ac_block";
 
-    /// <summary>Conversations that a user has left. They are not listed until they have a later event than <c>up_to</c>.</summary>
+    /// <summary>Conversations that a user has left. They are not listed until the user joins, or they have a message after <c>up_to</c>.</summary>
     public const string Hidden = "ac_hidden";
 
     /// <summary>One row for each feed handler: the <c>ordering</c> of the journal up to which it has handled all events.</summary>

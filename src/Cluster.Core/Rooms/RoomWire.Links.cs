@@ -111,6 +111,7 @@ internal static partial class RoomWire
         wire.After = call.After;
         wire.Trace = call.Trace;
         wire.Fingerprint = call.Command.MarkAsSent;
+        wire.HasKey = call.Command.HasKey;
         return wire;
     }
 
@@ -118,7 +119,7 @@ internal static partial class RoomWire
     {
         var command = RoomCodecs.All.OfCommand(wire.Kind).Read(wire);
         var id = new CommandId(Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
-        if (wire.Admin || wire.Fingerprint != 0) command = command with { IsAdmin = wire.Admin, MarkAsSent = wire.Fingerprint };
+        if (wire.Admin || wire.Fingerprint != 0) command = command with { IsAdmin = wire.Admin, MarkAsSent = wire.Fingerprint, HasKey = wire.HasKey };
         return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
     }
 

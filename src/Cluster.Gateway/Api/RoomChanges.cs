@@ -20,7 +20,7 @@ internal sealed class RoomChanges
     {
         var request = key is null
             ? new RoomRequest(room, command, _ids.Next())
-            : new RoomRequest(room, command with { MarkAsSent = FingerprintOf(command) }, IdOf(call.Caller.User, key), After: 0);
+            : new RoomRequest(room, command with { MarkAsSent = FingerprintOf(command), HasKey = true }, IdOf(call.Caller.User, key), After: 0);
         var reply = await call.AskAsync(request).ConfigureAwait(false);
         if (key is null) _ids.Answered(request.Id);
         return reply.Refusal == RoomRefusal.None ? reply.Seq : throw new ApiProblem(Rejections.Of(reply, address));

@@ -80,7 +80,8 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableA
         var intake = new FileIntake(files, pass);
         if (intake.WhyNot(context.Request.ContentLength) is { } wrong) return wrong;
         var standing = await host.StandingAsync(pass.Room, pass.User).ConfigureAwait(false);
-        if (standing.JoinedSeq == 0) return new FileRefusal(403, nameof(RoomRefusal.NotInRoom), $"You are not in {RoomKey.Describe(pass.Room)} any more.");
+        if (!RoomAccess.MayUpload(pass.Room, pass.User, standing))
+            return new FileRefusal(403, nameof(RoomRefusal.NotInRoom), $"You are not in {RoomKey.Describe(pass.Room)} any more.");
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } server) server.MaxRequestBodySize = null; // The intake counts.
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, _stopping.Token);
         limit.CancelAfter(GatewayLimits.UploadWithin);

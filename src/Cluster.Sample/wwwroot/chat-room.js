@@ -54,7 +54,7 @@ export class Room {
   /** An item of the stream. Gives the item that is new or different now; null for none. */
   take(item) {
     this.head = Math.max(this.head, item.seq);
-    this.at = Math.max(this.at, item.at);
+    if (this.kind !== 'direct' || item.kind === 'message') this.at = Math.max(this.at, item.at); // A blocked user can still cause other items.
     this.#count(item);
     if (CHANGES.includes(item.kind)) {
       this.changes = [...this.changes.slice(-99), item];

@@ -7,6 +7,7 @@ import { RoomList } from './chat-list.js';
 import { Messages } from './chat-messages.js';
 import { notify, offerNotifications } from './chat-notify.js';
 import { People } from './chat-people.js';
+import { Room } from './chat-room.js';
 import { Rooms } from './chat-rooms.js';
 import { Search } from './chat-search.js';
 import { OwnStatus } from './chat-self.js';
@@ -244,7 +245,7 @@ async function start() {
   writer = new Writer(client, room => { if (room === current) messages.showPending(); });
   own = new OwnStatus(client);
   search = new Search(client, { form: $('search'), input: $('wanted'), facts: $('found-facts'), list: $('found'), rooms: $('rooms') }, {
-    labelOf: key => rooms.all.get(key)?.label ?? key, choose: showFound, roomNow: () => current?.key,
+    labelOf: key => (rooms.all.get(key) ?? new Room(key)).label, choose: showFound, roomNow: () => current?.key,
   });
   people.onChange = showPeople;
   about.onMembers = () => watch();

@@ -33,6 +33,64 @@ public abstract class OwnRoomsTests : IDisposable
     private protected OwnRoomsTests(TestStore store) => _store = store;
 
     [Fact]
+    public async Task A_blocked_user_neither_moves_a_conversation_up_nor_brings_it_back()
+    {
+        await using var node = await RoomNode.StartAsync(_store.Address);
+        var (rooms, direct) = (node.Client, RoomName.Direct("vic", "tro"));
+        await rooms.JoinAsync(direct, "tro");
+        var said = await rooms.SayAsync(direct, "tro", "rude");
+        await rooms.BlockAsync("vic", "tro");
+        var before = Assert.Single(await rooms.RoomsOfAsync("vic")).At;
+        await rooms.JoinAsync("raku", "vic");
+
+        await rooms.BlockAsync("tro", "vic");
+        Assert.Equal(before, (await rooms.RoomsOfAsync("vic")).Single(own => own.Room == direct).At);
+        await rooms.LeaveAsync(direct, "vic");
+        await rooms.BlockAsync("tro", "vic", isOff: true);
+        await rooms.DeleteAsync(direct, "tro", said.Seq);
+        Assert.Equal(["raku"], await ListAsync());
+
+        await Task.WhenAll(rooms.LeaveAsync(direct, "vic"), rooms.JoinAsync(direct, "vic"));
+        Assert.Equal(["raku", direct], await ListAsync());
+        await Task.WhenAll(rooms.JoinAsync(direct, "vic"), rooms.LeaveAsync(direct, "vic"));
+        Assert.Equal(["raku"], await ListAsync());
+        await rooms.SayAsync(direct, "vic", "Stop it.");
+        Assert.Equal([direct, "raku"], await ListAsync());
+
+        async Task<IEnumerable<string>> ListAsync() => (await rooms.RoomsOfAsync("vic")).Select(own => own.Room);
+    }
+
+    [Fact]
+    public async Task Invitations_by_a_blocked_user_are_not_listed_even_if_they_are_old()
+    {
+        await using var node = await RoomNode.StartAsync(_store.Address);
+        var rooms = node.Client;
+        foreach (var user in (string[])["tro", "ann"])
+        {
+            await rooms.JoinAsync("of tro", user);
+            await rooms.JoinAsync("of ann", user);
+        }
+        await rooms.JoinAsync("without tro", "ann");
+        await rooms.DoAsync("of tro", "tro", RoomAct.Invite, "vic");
+        await rooms.DoAsync("of tro", "ann", RoomAct.Invite, "victor");
+        await rooms.DoAsync("of ann", "ann", RoomAct.Invite, "vic");
+        await rooms.DoAsync("without tro", "ann", RoomAct.Invite, "vic");
+
+        await rooms.BlockAsync("vic", "tro");
+
+        Assert.Equal(["of ann", "without tro"], await ListAsync());
+        Assert.All(await rooms.RoomsOfAsync("vic"), own => Assert.Equal(0, own.Read));
+        _store.Execute($"UPDATE {_store.Address.Table("ac_member")} SET read_to = 0 WHERE since = 0"); // As 0.2.1 writes them.
+        Assert.Equal(["of ann", "without tro"], await ListAsync());
+        _store.Execute($"DELETE FROM {_store.Address.Table("ac_journal")} WHERE manifest = 'room.managed.v1'"); // As the retention does.
+        Assert.Equal(["without tro"], await ListAsync());
+        await rooms.BlockAsync("vic", "tro", isOff: true);
+        Assert.Equal(["of ann", "of tro", "without tro"], await ListAsync());
+
+        async Task<IEnumerable<string>> ListAsync() => (await rooms.RoomsOfAsync("vic")).Select(own => own.Room).Order(StringComparer.Ordinal);
+    }
+
+    [Fact]
     public async Task Everybody_finds_his_rooms_with_what_he_has_not_read()
     {
         await using var node = await RoomNode.StartAsync(_store.Address);

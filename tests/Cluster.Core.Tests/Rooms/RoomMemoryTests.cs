@@ -20,6 +20,41 @@ public class RoomMemoryTests
         Assert.Equal(2, _room.Head);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void The_id_of_a_deleted_message_answers_only_its_possible_retry_after_any_recovery(int snapshotAt)
+    {
+        var say = new SayCommand("ann", "secret");
+        var copy = new RoomMemory(new ChatRoom());
+        foreach (var command in (RoomCommand[])[new JoinCommand("ann"), say, new DeleteCommand("ann", 2) { Original = say.ToEvent() }])
+        {
+            var stored = Take(_room.Head + 1, 0, command).Stored!;
+            if (_room.Head == snapshotAt) copy.Restore(_room.Save(0), _room.Head);
+            else if (_room.Head > snapshotAt) copy.Replay(stored.Event is SaidEvent ? stored with { Mark = 0 } : stored, _room.Head);
+        }
+
+        foreach (var room in (RoomMemory[])[_room, copy])
+        {
+            Assert.Equal(2, room.Take(say, new CommandId(Client, 2), 0, 0).Reply?.Seq);
+            Assert.All(
+                [say with { HasKey = true }, new LeaveCommand("ann"), new DeleteCommand("ann", 2), new ManageCommand("ann", RoomAct.Ban, "bob")],
+                (RoomCommand other) => Assert.Equal(HostFailure.IdUsed, room.Take(other, new CommandId(Client, 2), 0, 0).Failure?.Kind));
+            Assert.Equal([true, false, true], room.Save(0).Clients.Single().Commands.Select(executed => executed.Mark != 0));
+        }
+    }
+
+    [Fact]
+    public void A_ban_changes_no_list_of_a_user_who_is_neither_a_member_nor_invited()
+    {
+        Take(1, 0, new JoinCommand("ann"));
+        Take(2, 1, new ManageCommand("ann", RoomAct.Invite, "bob"));
+
+        Assert.Equal([MemberChange.Gone("bob")], Take(3, 2, new ManageCommand("ann", RoomAct.Ban, "bob")).Stored!.Changes);
+        Assert.Empty(Take(4, 3, new ManageCommand("ann", RoomAct.Ban, "eve")).Stored!.Changes);
+    }
+
     [Fact]
     public void A_command_waits_for_the_one_before_it()
     {

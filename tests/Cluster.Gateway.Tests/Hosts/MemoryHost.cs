@@ -94,7 +94,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") => Task.FromResult<IReadOnlyList<string>?>([]);
 
-    public Task<bool> HideAsync(string room, string user, long upTo) => Task.FromResult(true);
+    public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) => Task.FromResult<IReadOnlyList<string>?>([]);
+
+    public Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer) => Task.FromResult(true);
 
     public void Notice(string user) => cluster.Lists.Notice(user);
 

@@ -11,6 +11,9 @@ namespace ActorCluster.Rooms;
 /// <param name="Text">With <see cref="RoomAct.Title"/> and <see cref="RoomAct.Topic"/>.</param>
 internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "", string Text = "") : RoomCommand(User)
 {
+    /// <summary>An invitation that replaces the user's current one, which they are not shown.</summary>
+    public bool Renews { get; init; }
+
     public override uint Mark => MarkOf("manage", Text, Whom, (long)Act);
 
     public override RoomEffects Effects => Act == RoomAct.Invite ? RoomEffects.Invite : RoomEffects.Moderate;
@@ -38,6 +41,8 @@ internal sealed record ManagedEvent(string User, RoomAct Act, string Whom, strin
 
     public override bool EndsMembershipOf(string user) => Act is RoomAct.Remove or RoomAct.Ban && user == Whom;
 
+    public override bool Invites(string user) => Act == RoomAct.Invite && user == Whom;
+
     public override EventFacts Describe() =>
         new(RoomEntryKind.Did) { Act = Act, Whom = Whom, Text = Act is RoomAct.Title or RoomAct.Topic ? Text : null };
 }
@@ -48,8 +53,8 @@ internal sealed class ManageCodec : IRoomCodec
     {
         codecs.Command<ManageCommand>(
             6, "Manage",
-            manage => new() { Act = (int)manage.Act, Whom = manage.Whom, Text = manage.Text },
-            wire => new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text));
+            manage => new() { Act = (int)manage.Act, Whom = manage.Whom, Text = manage.Text, Off = manage.Renews },
+            wire => new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text) { Renews = wire.Off });
         codecs.Event<ManagedEvent>("room.managed.v1", Write, wire => new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text));
     }
 
