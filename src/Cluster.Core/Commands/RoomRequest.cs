@@ -51,6 +51,9 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
         if (needed is not null && UnlessAllHave(needed, context.Host) is { } unknown) return unknown;
         if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax) return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
 
+        if (MayCreateDotSegment() && (await context.Host.StandingAsync(Room!, Command.User).ConfigureAwait(false)).Head == 0)
+            return new Rejection("BadRoomName", "A new room cannot be named '.' or '..', because a URL cannot have these names.");
+
         var command = AsSent(context);
         if (Invitations.InviteeOf(command) is { } invitee && !context.Caller.IsTrusted)
         {
@@ -79,6 +82,11 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
         var result = await (this with { Command = standIn }).HandleAsync(context).ConfigureAwait(false);
         return result is { Rejection.Code: NotSupported } or { Value.Refusal: RoomRefusal.Filtered } ? rejection : result;
     }
+
+    /// <summary>A conversation is named by users' ids, which the application chooses, and a join creates no private room.</summary>
+    private bool MayCreateDotSegment() => (Command, RoomKey.KindOf(Room!))
+        is (CreateCommand or ConferenceCommand.Schedule, not RoomKind.Direct) or (JoinCommand, RoomKind.Public or RoomKind.Conference)
+        && RoomKey.NameOf(Room!) is "." or "..";
 
     /// <summary>With what the caller is, and with what only a cluster of updated nodes can do.</summary>
     private RoomCommand AsSent(RequestContext context)

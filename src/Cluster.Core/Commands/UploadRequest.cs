@@ -11,7 +11,7 @@ internal sealed record UploadRequest(string Room, string Name, long Bytes) : Req
     public override Rejection? Validate(Caller caller) =>
         FileName.Of(Name) is null
             ? Rejection.Invalid("name", $"attach needs a name of 1 to {FileName.CharactersMax} characters that can be seen, without a path.")
-        : Bytes == 0 ? new Rejection("FileEmpty", "attach: the file is empty, or bytes is missing; there is nothing to send.")
+        : Bytes == 0 ? new Rejection("FileEmpty", "The file is empty, so there is nothing to send.")
         : Bytes > RoomFile.BytesMax
             ? new Rejection("FileTooLarge", $"A file has at most {RoomFile.BytesMax / 1024 / 1024} MB ({RoomFile.BytesMax} bytes), and this one {Bytes}.")
         : null;

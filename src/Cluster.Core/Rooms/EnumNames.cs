@@ -6,4 +6,13 @@ namespace ActorCluster.Rooms;
 internal static class EnumNames
 {
     public static string Of(Enum value) => JsonNamingPolicy.CamelCase.ConvertName(value.ToString());
+
+    /// <summary>The names of all values, separated by commas.</summary>
+    public static string All<T>()
+        where T : struct, Enum => string.Join(", ", Enum.GetValues<T>().Select(value => Of(value)));
+
+    /// <summary>The value of that name, in any case; null for none. <c>Enum.TryParse</c> alone also takes numbers and lists.</summary>
+    public static T? Find<T>(string name)
+        where T : struct, Enum =>
+        name.Trim().All(char.IsAsciiLetter) && Enum.TryParse<T>(name, ignoreCase: true, out var value) ? value : null;
 }

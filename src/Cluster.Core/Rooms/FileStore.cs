@@ -104,6 +104,9 @@ internal sealed class FileStore(StoreAddress store, Func<long>? oldest = null) :
         return [.. ids.Select(id => found.Find(f => f.Id == id)).OfType<RoomFile>()];
     }
 
+    Task<IReadOnlyList<RoomFile>> IRoomFiles.WaitingAsync(string room, string user, IReadOnlyList<string> ids) =>
+        HostException.OfStoreAsync(() => WaitingAsync(room, user, ids));
+
     /// <summary>With a message that names them.</summary>
     public StoreStatement Say(string room, long seq, IReadOnlyList<RoomFile> files) =>
         new($"UPDATE {_files} SET message = @seq WHERE id IN ({Names(files.Count)}) AND room = @room", [.. Values([.. files.Select(f => f.Id)]), ("seq", seq), ("room", RoomJournal.IdOf(room))]);

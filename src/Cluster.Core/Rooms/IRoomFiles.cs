@@ -23,6 +23,9 @@ internal interface IRoomFiles
     /// <summary>Removes a file that no message names.</summary>
     Task DropAsync(string id);
 
+    /// <summary>Those of these files that the user may attach to a message of the room now, in the same order.</summary>
+    Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids);
+
     /// <summary>A file that a message of the room names, and the sequence of that message; null for none.</summary>
     Task<(RoomFile File, long Message)?> FindAsync(string room, string id);
 

@@ -15,7 +15,7 @@ internal sealed class ApiCommands
     {
         var isSchedule = name == "create" && ConferenceKey.Is(call.Input.Address!);
         var sent = await call.Input.CommandAsync(isSchedule ? "schedule" : name).ConfigureAwait(false);
-        sent = fromPath?.Invoke(call.Input, sent) ?? sent;
+        if (fromPath is not null) sent = Agreed(sent, fromPath(call.Input, sent));
         var binding = CommandBindings.Find(sent.Name)!;
         if (binding.Check(sent) is { } incomplete) throw new ApiProblem(incomplete);
         var (command, room) = await call.ResolveAsync(sent).ConfigureAwait(false);
@@ -41,5 +41,15 @@ internal sealed class ApiCommands
         var request = binding.RequestOf(await call.RoomAsync().ConfigureAwait(false), command);
         var fields = await binding.FieldsAsync(request, new QueryContext(call.Gateway.Dispatcher, call.Caller, command)).ConfigureAwait(false);
         await call.ReplyAsync(UserCall.ValueOf(fields)).ConfigureAwait(false);
+    }
+
+    /// <summary>The command with the fields of its route, unless its body says otherwise.</summary>
+    private static ClientFrame.Command Agreed(ClientFrame.Command body, ClientFrame.Command routed)
+    {
+        var field = body.Fields.Seq > 0 && routed.Fields.Seq > 0 && body.Fields.Seq != routed.Fields.Seq ? "seq"
+            : body.Fields.IsOff && !routed.Fields.IsOff ? "off"
+            : body.Text is { Length: > 0 } && body.Text != routed.Text ? "text"
+            : null;
+        return field is null ? routed : throw ApiProblem.Invalid($"{field} in the body contradicts the method or the path.");
     }
 }

@@ -37,13 +37,18 @@ internal sealed class ApiInput(HttpRequest request)
         ? number
         : throw ApiProblem.Invalid($"{name} is no whole number of 0 or more.");
 
-    public string? Text(string name) => request.Query[name] is [var first, ..] ? first : null;
+    public string? Text(string name) => request.Query[name].Distinct().ToList() switch
+    {
+        [] => null,
+        [var only] => only,
+        _ => throw ApiProblem.Invalid($"{name} is given several times; this route takes one."),
+    };
 
     public long? Number(string name) => Text(name) is { Length: > 0 } text ? NumberOf(name, text) : null;
 
     /// <summary>In milliseconds since 1970, from that number or from ISO 8601. A time without a zone is UTC.</summary>
     public long? Time(string name) => Text(name)?.Trim() is not { Length: > 0 } text ? null
-        : text.All(char.IsAsciiDigit) ? NumberOf(name, text)
+        : text.All(char.IsAsciiDigit) ? Milliseconds(name, NumberOf(name, text))
         : text is [_, _, _, _, '-', ..] && DateTimeOffset.TryParse(Plus(text), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
             ? time.ToUnixTimeMilliseconds()
         : throw ApiProblem.Invalid($"{name} is no time; give one like 2027-01-31T09:00:00Z, or milliseconds since 1970.");
@@ -70,6 +75,7 @@ internal sealed class ApiInput(HttpRequest request)
         {
             using var document = JsonDocument.Parse(body, new JsonDocumentOptions { MaxDepth = ClientFrame.DepthMax });
             if (document.RootElement.ValueKind != JsonValueKind.Object) throw ApiProblem.Invalid("The body is no JSON object.");
+            RejectFieldsInQuery(name, document.RootElement);
             frame = ClientFrame.Parse(document.RootElement, name, Address);
         }
         catch (JsonException fault)
@@ -84,10 +90,22 @@ internal sealed class ApiInput(HttpRequest request)
         return frame is ClientFrame.BadCommand bad ? throw new ApiProblem(bad.Code, bad.Why) : (ClientFrame.Command)frame;
     }
 
-    /// <summary>As UTF-8, from the encoding that a byte order mark or the header names.</summary>
+    private static long Milliseconds(string name, long number) =>
+        Mistakes.OfTime(name, number) is { } why ? throw ApiProblem.Invalid($"{why} A time like 2027-01-31T09:00:00Z works too.") : number;
+
     /// <summary>A zone's plus sign that was not escaped arrives as a space.</summary>
     private static string Plus(string time) => time.Contains('T', StringComparison.Ordinal) ? time.Replace(' ', '+') : time;
 
+    private void RejectFieldsInQuery(string command, JsonElement body)
+    {
+        foreach (var field in FieldCheck.FieldsOf(command))
+        {
+            if (Mistakes.IsSet(request.Query[field].ToString()) && !body.TryGetProperty(field, out _))
+                throw ApiProblem.Invalid($"{field} would be ignored in the query; this route reads its path and its JSON body.");
+        }
+    }
+
+    /// <summary>As UTF-8, from the encoding that a byte order mark or the header names.</summary>
     private async Task<byte[]> ReadBodyAsync()
     {
         using var bytes = new MemoryStream();

@@ -52,7 +52,11 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
         response.StatusCode = Status;
         response.ContentType = "application/problem+json";
         if (Status == StatusCodes.Status401Unauthorized) response.Headers.WWWAuthenticate = "Bearer";
-        if (rejection.RetryAfterMs is { } ms) response.Headers.RetryAfter = ((ms + 999) / 1_000).ToString(CultureInfo.InvariantCulture);
+        if (rejection.RetryAfterMs is { } ms)
+        {
+            response.Headers.RetryAfter = ((ms + 999) / 1_000).ToString(CultureInfo.InvariantCulture);
+            response.Headers.Append("Access-Control-Expose-Headers", "Retry-After");
+        }
         await response.Body.WriteAsync(ServerFrames.Write(w =>
         {
             w.WriteString("title", ReasonPhrases.GetReasonPhrase(Status));
@@ -60,6 +64,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
             w.WriteString("detail", rejection.Message);
             w.WriteString("code", rejection.Code);
             w.WriteBoolean("retry", rejection.RetryAfterMs is not null);
+            if (rejection.RetryAfterMs is { } delay) w.WriteNumber("afterMs", delay);
         })).ConfigureAwait(false);
     }
 }

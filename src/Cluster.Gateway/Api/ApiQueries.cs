@@ -94,14 +94,20 @@ internal static class ApiQueries
         }).ConfigureAwait(false);
     }
 
-    /// <summary>From the newest event backwards, or with <c>after</c> forwards. The cursor keeps the direction.</summary>
+    /// <summary>Backwards from the newest event or from <c>before</c>, or with <c>after</c> forwards. The cursor keeps the direction.</summary>
     public static async Task HistoryAsync(ApiCall call)
     {
         var (from, isBackwards) = call.Input.Cursor switch
         {
             ['>', .. var after] => (ApiInput.NumberOf("cursor", after), false),
             { Length: > 0 } before => (ApiInput.NumberOf("cursor", before), true),
-            _ => call.Input.Number("after") is { } after ? (after, false) : (long.MaxValue, true),
+            _ => (call.Input.Number("after"), call.Input.Number("before")) switch
+            {
+                (not null, > 0) => throw ApiProblem.Invalid("Give after or before, not both."),
+                ({ } after, _) => (after, false),
+                (_, > 0 and long before) => (before, true),
+                _ => (long.MaxValue, true),
+            },
         };
         var room = await call.RoomAsync().ConfigureAwait(false);
         var page = await call.AskAsync(new HistoryRequest(room, from, isBackwards, LimitOf(call))).ConfigureAwait(false);
@@ -169,7 +175,8 @@ internal static class ApiQueries
 
     private static long LimitOf(ApiCall call) => call.Input.Number("limit") ?? DefaultLimit;
 
-    private static long BeforeOf(ApiCall call) => call.Input.Cursor is { Length: > 0 } cursor ? ApiInput.NumberOf("cursor", cursor) : 0;
+    private static long BeforeOf(ApiCall call) =>
+        call.Input.Cursor is { Length: > 0 } cursor ? ApiInput.NumberOf("cursor", cursor) : call.Input.Number("before") ?? 0;
 
     private static void WriteNext(Utf8JsonWriter w, string position) => w.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
 

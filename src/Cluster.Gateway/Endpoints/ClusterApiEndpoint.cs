@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -23,9 +24,16 @@ public static class ClusterApiEndpoint
         var gatewayOf = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
         var group = endpoints.MapGroup(prefix);
         var limits = endpoints.ServiceProvider.GetRequiredService<ApiLimits>();
+        using var content = OpenDescription();
+        using var description = JsonDocument.Parse(content);
         foreach (var (method, pattern, handle) in Routes(new ApiCommands()))
         {
-            var limited = limits.Around(pattern, handle);
+            var target = TargetCheck.Of(description.RootElement, method, pattern);
+            var limited = limits.Around(pattern, call =>
+            {
+                target.Check(call.Context.Request);
+                return handle(call);
+            });
             group.MapMethods(pattern, [method], context => ApiCall.ServeAsync(context, gatewayOf(), limited));
         }
         group.MapGet("/openapi.json", DescribeAsync);

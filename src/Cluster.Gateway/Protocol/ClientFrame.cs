@@ -60,7 +60,7 @@ internal abstract record ClientFrame
                     "hello" => ParseHello(root),
                     "cmd" => ParseCommand(root),
                     null => new Bad("The frame has no op; send hello or cmd."),
-                    var op => new Bad($"Unknown op '{Short(op)}'; send hello or cmd."),
+                    var op => new Bad($"Unknown op {Mistakes.Quoted(op)}; send hello or cmd."),
                 };
             }
             catch (InvalidOperationException)
@@ -128,7 +128,17 @@ internal abstract record ClientFrame
     private static ClientFrame ParseFields(JsonElement root, long id, string name, string? address)
     {
         if (NumberOf(root, "prev", 0) is not (>= 0 and var prev) || prev >= id) return new BadCommand(id, "prev is no whole number from 0 to below id.");
-        if (name == "say" && IsPlain(root)) return new Command(id, name, address, TextOf(root, "text"), prev, -1, -1, []);
+        if (name == "say" && IsPlain(root, address)) return new Command(id, name, address, TextOf(root, "text"), prev, -1, -1, []);
+        return ParseAll(root, id, name, address, prev) switch
+        {
+            BadCommand bad => bad with { Prev = prev },
+            Command read when FieldCheck.WhyNot(root, read) is { } why => new BadCommand(id, $"{name}: {why}") { Prev = prev },
+            var read => read,
+        };
+    }
+
+    private static ClientFrame ParseAll(JsonElement root, long id, string name, string? address, long prev)
+    {
         if (NumberOf(root, "after", -1) is not (>= -1 and var after)) return new BadCommand(id, "after is no whole number of 0 or more.");
         if (NumberOf(root, "limit", -1) is not { } limit) return new BadCommand(id, "limit is no whole number.");
         var users = ImmutableArray.CreateBuilder<string>();
@@ -150,16 +160,21 @@ internal abstract record ClientFrame
     }
 
     /// <summary>Most frames are a text for a room and nothing else, and two dozen other fields need not be looked for.</summary>
-    private static bool IsPlain(JsonElement root)
+    private static bool IsPlain(JsonElement root, string? address)
     {
+        var texts = 0;
+        var addresses = 0;
         foreach (var field in root.EnumerateObject())
         {
             var name = JsonMarshal.GetRawUtf8PropertyName(field);
-            var isKnown = name.SequenceEqual("op"u8) || name.SequenceEqual("id"u8) || name.SequenceEqual("cmd"u8) || name.SequenceEqual("prev"u8)
-                || name.SequenceEqual("text"u8) || name.SequenceEqual("room"u8) || name.SequenceEqual("direct"u8) || name.SequenceEqual("private"u8);
-            if (!isKnown) return false;
+            if (name.SequenceEqual("op"u8) || name.SequenceEqual("id"u8) || name.SequenceEqual("cmd"u8) || name.SequenceEqual("prev"u8)) continue;
+            if (field.Value.ValueKind != JsonValueKind.String) return false;
+            var isAddress = name.SequenceEqual("room"u8) || name.SequenceEqual("direct"u8) || name.SequenceEqual("private"u8);
+            if (name.SequenceEqual("text"u8)) texts++;
+            else if (isAddress && address is not null && field.Value.ValueEquals(RoomKey.NameOf(address))) addresses++;
+            else return false;
         }
-        return true;
+        return texts == 1 && addresses <= 1;
     }
 
     /// <summary>What the client calls a room, behind the mark of its kind. A public room that is named like one of the others has no legal name, and is refused as such.</summary>
@@ -179,6 +194,4 @@ internal abstract record ClientFrame
         if (!of.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null) return absent;
         return value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out var number) ? number : null;
     }
-
-    private static string Short(string text) => text.Length <= 40 ? text : text[..40] + "…";
 }

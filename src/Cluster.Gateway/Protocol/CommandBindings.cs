@@ -51,7 +51,7 @@ internal static class CommandBindings
         ["members"] = new QueryBinding<IReadOnlyList<RoomMember>>(
             To.Room, (room, f) => new MembersRequest(room!, f.Fields.Behind, f.Limit) { Invited = f.Fields.Invited },
             (json, members, _) => RoomFrames.WriteMembers(json, members)),
-        ["attach"] = new(To.ChatRoom),
+        ["attach"] = new(To.ChatRoom, f => f.Fields.Bytes < 0 ? "bytes, the length of the file" : null),
         ["file"] = new(To.ChatRoom, f => RoomFile.IsId(f.Fields.File) ? null : "the id of one, as the message that carries it has it"),
         ["rooms"] = new QueryBinding<OwnRoomsPage>(To.Nobody, (_, f) => new OwnRoomsRequest(Math.Max(0, f.After)), WriteOwn),
         ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorCluster.Conferences;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
@@ -10,10 +11,7 @@ namespace ActorCluster.Gateway;
 /// <param name="Media">What is sent.</param>
 internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act, string Whom, MediaKinds Media)
 {
-    private static readonly string s_acts = string.Join(", ", Enum.GetNames<ConferenceAct>().Select(NameOf));
-
-    /// <summary>An act or a kind of media, as the protocol writes it.</summary>
-    public static string NameOf(string value) => char.ToLowerInvariant(value[0]) + value[1..];
+    private static readonly string s_acts = EnumNames.All<ConferenceAct>();
 
     /// <summary>Reads them; null with the reason where one cannot be.</summary>
     public static ConferenceFields? Parse(JsonElement root, string command, out string why)
@@ -21,7 +19,7 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
         why = "";
         if (!TryMedia(root, command == "schedule" ? MediaKinds.All : MediaKinds.None, out var media)) why = "media is a list of audio, camera and screen.";
         else if (command is "schedule" or "reschedule") return Schedule(root, media, out why);
-        else if (!TryText(root, "act", out var name) || !Enum.TryParse<ConferenceAct>(name, ignoreCase: true, out var act) || NameOf(act.ToString()) != name) why = $"act is one of {s_acts}.";
+        else if (!TryText(root, "act", out var name) || EnumNames.Find<ConferenceAct>(name) is not { } act) why = $"act is one of {s_acts}.";
         else if (!TryText(root, "whom", out var whom)) why = "whom is no text.";
         else if (whom.Length > 0 && !GatewayLimits.IsName(whom)) why = $"whom has 1 to {GatewayLimits.RoomNameCharacters} characters and no control characters.";
         else return new ConferenceFields(null, act, whom, media);

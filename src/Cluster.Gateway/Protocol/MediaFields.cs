@@ -2,6 +2,7 @@ using System.Text.Json;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
 using ActorCluster.Placement;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
@@ -52,7 +53,7 @@ internal static class MediaFields
             w.WriteStartObject();
             w.WriteString("mid", mid);
             w.WriteString("user", stream.Person);
-            w.WriteString("kind", ConferenceFields.NameOf(stream.Kind.ToString()));
+            w.WriteString("kind", EnumNames.Of(stream.Kind));
             w.WriteEndObject();
         }
         w.WriteEndArray();

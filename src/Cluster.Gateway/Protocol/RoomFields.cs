@@ -8,7 +8,7 @@ namespace ActorCluster.Gateway;
 /// <summary>What some commands of rooms have beside room and text.</summary>
 internal sealed record RoomFields
 {
-    private static readonly string s_acts = string.Join(", ", Enum.GetNames<RoomAct>().Select(ConferenceFields.NameOf));
+    private static readonly string s_acts = EnumNames.All<RoomAct>();
 
     /// <summary>None of them.</summary>
     public static readonly RoomFields None = new();
@@ -49,8 +49,8 @@ internal sealed record RoomFields
     /// <summary>With <c>attach</c>.</summary>
     public string Name { get; init; } = "";
 
-    /// <inheritdoc cref="Name" />
-    public long Bytes { get; init; }
+    /// <summary>With <c>attach</c>; -1 for none.</summary>
+    public long Bytes { get; init; } = -1;
 
     /// <summary>With <c>file</c>: its id.</summary>
     public string File { get; init; } = "";
@@ -104,12 +104,12 @@ internal sealed record RoomFields
             AccessToken = Text("accessToken", ref why),
             Behind = Text("behind", ref why),
             Name = Text("name", ref why),
-            Bytes = Number("bytes", 0, ref why),
+            Bytes = Number("bytes", -1, ref why),
             File = Text("file", ref why),
             Files = FileIds(ref why),
             Whom = Text("whom", ref why),
-            Act = Enum.TryParse<RoomAct>(Text("act", ref why), ignoreCase: true, out var act) && Enum.IsDefined(act) ? act : null,
-            Show = Enum.TryParse<Availability>(Text("show", ref why), ignoreCase: true, out var show) && Enum.IsDefined(show) ? show : null,
+            Act = EnumNames.Find<RoomAct>(Text("act", ref why)),
+            Show = EnumNames.Find<Availability>(Text("show", ref why)),
         };
         return why.Length == 0 ? fields : null;
 

@@ -35,7 +35,7 @@ internal static class RoomFrames
         {
             w.WriteStartObject();
             w.WriteString("user", member.User);
-            w.WriteString("role", ConferenceFields.NameOf(member.Role.ToString()));
+            w.WriteString("role", EnumNames.Of(member.Role));
             w.WriteEndObject();
         }
         w.WriteEndArray();
@@ -95,7 +95,7 @@ internal static class RoomFrames
         if (room.Since == 0) w.WriteBoolean("invited", true);
         else
         {
-            w.WriteString("role", ConferenceFields.NameOf(room.Role.ToString()));
+            w.WriteString("role", EnumNames.Of(room.Role));
             w.WriteNumber("since", room.Since);
             w.WriteNumber("read", room.Read);
             w.WriteNumber("unread", room.Unread);

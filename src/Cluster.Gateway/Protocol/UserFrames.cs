@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 using ActorCluster.Users;
 
 namespace ActorCluster.Gateway;
@@ -37,7 +38,7 @@ internal static class UserFrames
             w.WriteStartObject();
             w.WriteString("user", person.User);
             w.WriteBoolean("online", person.IsOnline);
-            if (person.Show != Availability.Available) w.WriteString("show", ConferenceFields.NameOf(person.Show.ToString()));
+            if (person.Show != Availability.Available) w.WriteString("show", EnumNames.Of(person.Show));
             if (person.Text.Length > 0) w.WriteString("text", person.Text);
             if (person.LastSeen is { } seen) w.WriteNumber("seen", seen.ToUnixTimeMilliseconds());
             w.WriteEndObject();

@@ -37,12 +37,18 @@ internal static class AccountName
         {
             var isMark = IsMark(rune);
             if (!(isMark || Rune.IsLetter(rune) || Rune.GetUnicodeCategory(rune) == UnicodeCategory.DecimalDigitNumber || Others.Contains(rune.ToString(), StringComparison.Ordinal)) || IsDouble(rune.Value))
-                return ("", $"The name has the character U+{rune.Value:X4}, which cannot be in a name. Use letters, digits, spaces and . - _ '");
+                return ("", $"{Forbidden(rune)} Use letters, digits, spaces and . - _ '");
             marks = isMark ? marks + 1 : Rune.IsLetter(rune) ? 0 : MarksMax;
             if (isMark && marks > MarksMax) return ("", "The name has marks without a letter, or too many on one; leave them out.");
         }
         return Skeleton.Of(name).Length == 0 ? ("", "The name has no letter and no digit; add one.") : (name, null);
     }
+
+    /// <summary>A character that may be invisible, or look like a legal one, is named by its code.</summary>
+    private static string Forbidden(Rune rune) =>
+        rune.Value == '@' ? "A name cannot have '@', so a mail address cannot be one."
+        : Rune.IsPunctuation(rune) || Rune.IsSymbol(rune) ? $"A name cannot have '{rune}'{(rune.IsAscii ? "" : $" (U+{rune.Value:X4})")}."
+        : $"A name cannot have the character U+{rune.Value:X4}.";
 
     private static bool IsMark(Rune rune) => Rune.GetUnicodeCategory(rune) is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
 

@@ -27,6 +27,22 @@ public sealed class MessageContentTests(TokenApp app) : IAsyncLifetime
         Assert.Equal("""{"ticket":4}""", (await ben.AskAsync(2, """ "cmd":"info","room":"cards" """))["data"]!.ToJsonString());
     }
 
+    [Fact]
+    public async Task A_filter_sees_the_names_of_attached_files()
+    {
+        var rooms = app.Get<IChatRooms>();
+        await rooms.JoinAsync("attachments", "Uploader");
+        var plan = await rooms.UploadAsync("attachments", "Uploader", "plan.txt", new byte[2]);
+        var program = await rooms.UploadAsync("attachments", "Uploader", "bin/spam.exe", new byte[3]);
+        await using var client = await app.BrowserAsync(app.Token("Uploader"), node: 1);
+
+        var both = await client.AskAsync(1, $""" "cmd":"say","room":"attachments","text":"","files":["{plan.Id}","{program.Id}"] """);
+        var one = await client.AskAsync(2, $""" "cmd":"say","room":"attachments","text":"","files":["{plan.Id}"] """);
+
+        Frames.Told(both, "err", "Filtered", "No spam.exe of 3 bytes.");
+        Assert.Equal(2, (int?)one["seq"]);
+    }
+
     [Theory]
     [InlineData("\"text\":\"spam\"", 0, "Filtered")]
     [InlineData("\"text\":\"\",\"data\":\"DEEP\"", 5_000, "DataTooLarge")]

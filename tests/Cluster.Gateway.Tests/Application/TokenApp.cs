@@ -171,6 +171,7 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
         {
             "spam" => FilterResult.Reject($"No spam, {message.Principal?.FindFirstValue(ClaimTypes.NameIdentifier)}."),
             "stamp" => FilterResult.Rewrite($"stamp {Guid.NewGuid()}"),
+            _ when message.Attachments is [.., { Name: "spam.exe" } file] => FilterResult.Reject($"No {file.Name} of {file.Bytes} bytes."),
             _ => FilterResult.Pass,
         };
     }

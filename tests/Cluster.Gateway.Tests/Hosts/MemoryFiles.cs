@@ -35,6 +35,8 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
 
     public Task<byte[]?> ReadAsync(string id, int piece) => Do(() => _files.TryGetValue(id, out var found) ? found.Pieces[piece] : null);
 
+    public Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids) => Do(() => Waiting(room, user, ids));
+
     /// <summary>What a room's owner looks up before it decides.</summary>
     public IReadOnlyList<RoomFile> Waiting(string room, string user, IReadOnlyList<string> ids) =>
         [.. ids.Select(id => _files.GetValueOrDefault(id)).Where(f => f is not null && f.Room == room && f.User == user && f.Message == 0).Select(f => f!.File)];

@@ -38,6 +38,13 @@ public sealed class AccountNameTests
         Assert.Equal((name, name.Length == 0), (read.Name, read.Fault is not null));
     }
 
+    [Theory]
+    [InlineData("ann@example.com", "mail address")]
+    [InlineData("ann!", "'!'.")]
+    [InlineData("an\u200Bn", "U+200B")]
+    public void A_forbidden_character_is_named_as_people_know_it(string given, string named) =>
+        Assert.Contains(named, AccountName.Read(given).Fault, StringComparison.Ordinal);
+
     [Fact]
     public void Names_have_64_characters_at_most()
     {

@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using System.Text.Json;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.ChatRooms;
 
@@ -39,6 +40,12 @@ public sealed record OutgoingMessage(string Room, string User, string Text)
 
     /// <summary>The number of attached files.</summary>
     public int Files { get; init; }
+
+    /// <summary>
+    /// The attached files, with their names, types and sizes. It lacks a file that the sender cannot attach, for which the room then
+    /// rejects the message, or that an earlier attempt has attached.
+    /// </summary>
+    public IReadOnlyList<MessageFile> Attachments { get; init; } = ValueList<MessageFile>.Empty;
 }
 
 /// <summary>What a filter has decided.</summary>

@@ -67,12 +67,20 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         return Result.Of(message);
     }
 
+    /// <exception cref="HostException">The database is unavailable.</exception>
+    private async Task<ValueList<MessageFile>> AttachmentsAsync(string room, SayCommand say)
+    {
+        var files = await services.GetRequiredService<IRoomFiles>().WaitingAsync(room, say.User, say.Files).ConfigureAwait(false);
+        return new([.. files.Select(MessageFile.Of)]);
+    }
+
     private async Task<Result<RoomCommand>> FilterAsync(string room, RoomCommand command, RequestContext context)
     {
         if (MessageOf(room, command) is not { } message) return Result.Of(command);
         var (type, unreadable) = command is EditCommand edit ? await TypeOfAsync(room, edit.Of, context).ConfigureAwait(false) : Result.Of(message.Type);
         if (unreadable is not null) return unreadable;
         var sent = message with { Principal = context.Caller.Principal, Type = type };
+        if (command is SayCommand { Files.Count: > 0 } say) sent = sent with { Attachments = await AttachmentsAsync(room, say).ConfigureAwait(false) };
         try
         {
             var (passed, rejection) = await _calls.RunAsync((scope, cancel) => RunAsync(scope, sent, cancel)).ConfigureAwait(false);

@@ -15,7 +15,8 @@ internal sealed record MembersRequest(string Room, string After, long Limit) : R
 
     public override bool FavoursAdmins => true;
 
-    public override Rejection? Validate(Caller caller) => Rejections.UnlessLimit(Limit, caller.IsTrusted ? 2 * ListMax : ListMax, "members");
+    public override Rejection? Validate(Caller caller) =>
+        Rejection.UnlessCursor(After, "behind") ?? Rejections.UnlessLimit(Limit, caller.IsTrusted ? 2 * ListMax : ListMax, "members");
 
     public override async Task<Result<IReadOnlyList<RoomMember>>> HandleAsync(RequestContext context)
     {

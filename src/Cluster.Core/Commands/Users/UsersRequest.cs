@@ -20,6 +20,7 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
 
     public override Rejection? Validate(Caller caller) =>
         Text is null ? (HasIds ? null : Rejection.Invalid("users", $"users needs 1 to {IdsMax} ids, or a text."))
+        : Ids.Count + Unknown > 0 ? Rejection.Invalid("text", "users takes either users or a text.")
         : Text.Trim().Length is 0 or > 100 ? Rejection.Invalid("text", "users needs a text of 1 to 100 characters.")
         : Rejection.UnlessLine(Text, "text") ?? Rejections.UnlessLimit(Limit, 50, "users");
 

@@ -1,0 +1,64 @@
+namespace ActorCluster.Gateway;
+
+/// <summary>Recognizes common mistakes in the fields of commands and the parameters of HTTP requests.</summary>
+internal static class Mistakes
+{
+    private const int QuotedMax = 40;
+
+    /// <summary>What this and other APIs call the position of a page.</summary>
+    private static readonly string[] s_positions = ["after", "before", "behind", "cursor", "next", "offset", "skip", "page"];
+
+    /// <summary>Names that people guess, or take from the .NET API, with the field that they mean.</summary>
+    private static readonly Dictionary<string, string> s_synonyms = new(StringComparer.Ordinal)
+    {
+        ["replyto"] = "reply",
+        ["startat"] = "starts",
+        ["startsat"] = "starts",
+        ["starttime"] = "starts",
+        ["expires"] = "until",
+        ["expiresat"] = "until",
+        ["haslobby"] = "lobby",
+        ["isoff"] = "off",
+        ["query"] = "text",
+        ["q"] = "text",
+    };
+
+    /// <summary>Real words that differ from a field by one letter. <c>user</c> is how some servers sign in.</summary>
+    private static readonly string[] s_words = ["date", "next", "test", "user", "of"];
+
+    /// <summary>Whether an unknown name is meant as that field: a synonym, another case or separator, or one letter off.</summary>
+    public static bool IsMisspelling(string given, string field)
+    {
+        if (given.Length > QuotedMax) return false;
+        var plain = string.Concat(given.Where(c => c is not ('_' or '-' or ' '))).ToLowerInvariant();
+        return s_synonyms.GetValueOrDefault(plain) == field || (!s_words.Contains(plain) && IsOneEditFrom(plain, field.ToLowerInvariant()));
+    }
+
+    /// <summary>Whether a value says more than its absence. Some clients always send all fields, with their types' defaults.</summary>
+    public static bool IsSet(string value) => value is not ("" or "0" or "-1" or "false" or "[]");
+
+    /// <summary>Whether it asks for a page other than the first.</summary>
+    public static bool IsPosition(string name, string value) =>
+        s_positions.Contains(name, StringComparer.OrdinalIgnoreCase) && IsSet(value) && (name, value) is not ("page", "1");
+
+    /// <summary>Why a number is not taken for milliseconds since 1970; null if it is.</summary>
+    public static string? OfTime(string name, long number) => number
+        is (>= 1_000 and < 315_532_800_000) // Before 1980: a year, a date such as 20270131, or seconds.
+        or (>= 19_000_000_000_000 and < 22_000_000_000_000) // A date and time, such as 20270131090000.
+        or (>= 1_000_000_000_000_000 and < 5_000_000_000_000_000) // Microseconds.
+        ? $"{name} is {number}, which does not look like milliseconds since 1970; those have 13 digits."
+        : null;
+
+    public static string Quoted(string text) => $"'{string.Concat(text.EnumerateRunes().Take(QuotedMax))}{(text.Length > QuotedMax ? "…" : "")}'";
+
+    /// <summary>They are equal, or one letter is added, missing, wrong or swapped with the next.</summary>
+    private static bool IsOneEditFrom(ReadOnlySpan<char> one, ReadOnlySpan<char> other)
+    {
+        var same = one.CommonPrefixLength(other);
+        one = one[same..];
+        other = other[same..];
+        if (one.IsEmpty || other.IsEmpty) return one.Length + other.Length <= 1;
+        return one[1..].SequenceEqual(other) || one.SequenceEqual(other[1..]) || one[1..].SequenceEqual(other[1..])
+            || (one is [var first, var second, ..] && other.StartsWith([second, first]) && one[2..].SequenceEqual(other[2..]));
+    }
+}
