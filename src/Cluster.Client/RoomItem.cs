@@ -57,6 +57,9 @@ public enum RoomItemKind
 
     /// <summary>The user blocked the other user of the conversation, or with <see cref="RoomItem.IsTakenBack"/> ended that.</summary>
     Blocked,
+
+    /// <summary>The user was erased, and their id has lost the rights that it still had in the room.</summary>
+    Erased,
 }
 
 /// <summary>One item of a room's stream. It covers the sequences <paramref name="From"/> to <paramref name="Seq"/>.</summary>

@@ -124,5 +124,6 @@ internal static class RoomItemReader
         : json.ValueTextEquals("pinned"u8) ? RoomItemKind.Pinned
         : json.ValueTextEquals("data"u8) ? RoomItemKind.Data
         : json.ValueTextEquals("blocked"u8) ? RoomItemKind.Blocked
+        : json.ValueTextEquals("erased"u8) ? RoomItemKind.Erased
         : RoomItemKind.Unknown;
 }

@@ -70,6 +70,8 @@ public sealed class OperatedTests : IAsyncDisposable
         await SaysAsync("drain 127.0.0.1 within 00:10:00", "audit");
         await SaysAsync("ann.zip", "user", "export", "ann", _cluster.Folder.At("ann.zip"));
         using (var export = ZipFile.OpenRead(_cluster.Folder.At("ann.zip"))) Assert.Equal(["profile.json", "messages.json"], export.Entries.Select(entry => entry.Name));
+        Assert.NotEqual(0, (await RunAsync("user", "erase", "Ann", "--yes")).Item1);
+        await SaysAsync("Nothing is stored of a user 'Ann'", "user", "export", "Ann", _cluster.Folder.At("nobody.zip"));
         await SaysAsync("Add --yes", "user", "erase", "ann");
         await SaysAsync("User ann is erased", "user", "erase", "ann", "--yes");
         await SaysAsync("Done", "user", "erasures");

@@ -46,7 +46,7 @@ internal static class UserVerb
             var erasure = (await call.ViewAsync("erasures", [new("of", user)]).ConfigureAwait(false))["erasures"]?.AsArray().FirstOrDefault()
                 ?? throw new RefusalException("the database has lost the request. Run this again.");
             if ($"{erasure["state"]}" != "Done") continue;
-            var deleted = $"{erasure["messages"]}" is var count and not "0" ? $"{count} messages were deleted." : "It had no messages; capitals count in an id.";
+            var deleted = $"{erasure["messages"]}" is var count and not "0" ? $"{count} messages were deleted." : "It had no messages.";
             return new JsonObject { ["done"] = true, ["reason"] = $"User {erasure["user"]} is erased. {deleted} {erasure["remains"]}".TrimEnd() };
         }
     }

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -9,7 +10,7 @@ using ActorCluster.Users;
 namespace ActorCluster.Admin;
 
 /// <summary><see cref="IUserData"/> over this node, and the same for operators, who are named in the audit log.</summary>
-internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, Audit audit) : IUserData
+internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHost host, Audit audit) : IUserData
 {
     private const string Application = "the application";
     private static readonly TimeSpan s_lookEvery = TimeSpan.FromMilliseconds(250);
@@ -49,13 +50,36 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, Audit a
     /// <summary>Its words for the audit log, and the request, not yet stored.</summary>
     public (string What, Func<Task<Outcome>> Act) Erase(string user) => ($"erase user {ChatNames.User(user)}", async () =>
     {
+        await RequireKnownAsync(user, CancellationToken.None).ConfigureAwait(false);
         await node.AdminLine.TransactAsync(db => _table.RequestAsync(db, user)).ConfigureAwait(false);
         return new Outcome(true, $"The erasure of {user} has begun, and continues on another node if this one fails.");
     }
     );
 
+    /// <exception cref="UnknownUserException">Nothing is stored of the id.</exception>
+    /// <exception cref="HostException">The database is unavailable.</exception>
+    public async Task RequireKnownAsync(string user, CancellationToken cancel)
+    {
+        var traces = new UserTraces(node.Store, new StoreReader(node.Store, connectionsMax: 1), user);
+        var isStored = await HostException.OfStoreAsync(() => traces.AnyAsync(cancel)).WaitAsync(cancel).ConfigureAwait(false);
+        if (!isStored && !await IsOnlineAsync(user).ConfigureAwait(false)) throw new UnknownUserException(user);
+    }
+
+    private async Task<bool> IsOnlineAsync(string user)
+    {
+        try
+        {
+            return await host.PresenceOfAsync([user]).ConfigureAwait(false) is [{ IsOnline: true } or { LastSeen: not null }];
+        }
+        catch (HostException failure) when (failure.Kind == HostFailure.NotHosted)
+        {
+            return false;
+        }
+    }
+
     private async Task<Outcome> WriteAsync(string user, Stream target, CancellationToken cancel)
     {
+        await RequireKnownAsync(user, cancel).ConfigureAwait(false);
         try
         {
             await new UserExport(user, rooms.Journal).WriteAsync(target, cancel).ConfigureAwait(false);

@@ -34,6 +34,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     /// <summary>Each with who invited them.</summary>
     private readonly Dictionary<string, string> _invited = new(StringComparer.Ordinal);
     private PinnedMessages _pinned = PinnedMessages.None;
+
+    /// <summary>Null unless it is a conversation of which a user was erased.</summary>
+    private ErasedPartners? _erased;
     private string? _createdBy;
     private bool _isOwned;
     private bool _isClosed;
@@ -44,7 +47,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     public long JoinedSeq(string user) => _members.GetValueOrDefault(user)?.Since ?? 0;
 
-    public long ReadsFrom(string user) => RoomAccess.FirstOf(_kind, JoinedSeq(user));
+    public long ReadsFrom(string user) => Math.Max(RoomAccess.FirstOf(_kind, JoinedSeq(user)), _erased?.ReadsFrom(user) ?? 0);
 
     bool IRoomRules.IsClosed => _isClosed;
 
@@ -60,6 +63,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         CreateCommand { Title.Length: > TitleCharactersMax } or CreateCommand { Topic.Length: > TopicCharactersMax } => RoomRefusal.TextTooLong,
         SayCommand { Text.Length: > TextCharactersMax } or EditCommand { Text.Length: > TextCharactersMax } => RoomRefusal.TextTooLong,
         BlockCommand block => Block(block),
+        EraseCommand erase => RoomDecision.Of([.. _kind == RoomKind.Direct ? ErasePartner(erase) : EraseMember(erase)]),
         _ when _blockers.Count > 0 && IsBlocked(command) => RoomRefusal.Blocked,
         CreateCommand or JoinCommand when _createdBy is null => Make(command),
         SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User) =>
@@ -74,6 +78,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             _isClosed ? RoomRefusal.Closed : Change(pin, new RoomMember(pin.User, 0, RoomRole.Owner)),
         SayCommand { IsSystem: true } say when _createdBy is not null => _isClosed ? RoomRefusal.Closed : say.ToEvent(),
         SetDataCommand set when _createdBy is not null && MaySetData(set) => new DataSetEvent(set.User, set.Type, set.Data),
+        SayCommand say when _erased?.IsAbsent(say.User) == true => say.Found.Count < say.Files.Count
+            ? RoomRefusal.NoSuchFile
+            : new RoomDecision(say.ToEvent()) { First = new JoinedEvent(say.User) },
         _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,
         ManageCommand manage => Manage(manage, _members[manage.User].Role),
         DeleteCommand delete => Change(delete, _members[delete.User]),
@@ -101,11 +108,18 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             case BlockedEvent(var user, var isOff):
                 _ = isOff ? _blockers.Remove(user) : _blockers.Add(user);
                 return [];
+            case ErasedEvent erased when _kind == RoomKind.Direct:
+                return [(_erased ??= new(_members)).Apply(erased, seq)];
+            case ErasedEvent erased:
+                Succession.Forget(erased.User);
+                return [];
+            case SaidEvent when _erased is not null:
+                return _erased.AfterMessage();
             case ManagedEvent managed:
                 return Apply(managed);
             default:
                 _pinned = _pinned.After(happened);
-                return []; // A message changes nobody's membership.
+                return [];
         }
     }
 
@@ -116,6 +130,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         {
             InvitedBy = [.. _invited.OrderBy(invited => invited.Key, StringComparer.Ordinal).Select(invited => invited.Value)],
             Blockers = [.. _blockers.Order(StringComparer.Ordinal)],
+            FirstReadable = _erased?.Save() ?? [],
         }),
     };
 
@@ -129,6 +144,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         _blockers.UnionWith(snapshot.Charter.Blockers);
         foreach (var (index, user) in snapshot.Charter.Invited.Index()) _invited[user] = snapshot.Charter.InvitedBy.ElementAtOrDefault(index) ?? "";
         Succession.Restore(snapshot.Charter);
+        if (snapshot.Charter.FirstReadable.Count > 0) (_erased = new(_members)).Restore(snapshot.Charter);
     }
 
     private RoomDecision Block(BlockCommand block) =>
@@ -158,6 +174,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private RoomDecision Join(JoinCommand join)
     {
         if (_members.TryGetValue(join.User, out var known)) return new(null, KnownSeq: known.Since);
+        if (_erased?.IsAbsent(join.User) == true) return new JoinedEvent(join.User);
         var reopens = (_isClosed || _members.Count > 0) && Succession.Reclaims(join.User);
         if (_kind == RoomKind.Direct || (_kind == RoomKind.Private && !join.IsAdmin && !reopens && !_invited.ContainsKey(join.User))) return RoomRefusal.NotInvited;
         if (_banned.Contains(join.User)) return RoomRefusal.Removed;
@@ -170,6 +187,25 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         if (_kind == RoomKind.Direct) return default;
         if (_members.ContainsKey(user)) return new RoomDecision(new LeftEvent(user)) { Then = Succession.AfterLeaveOf(user) };
         return _invited.ContainsKey(user) ? new ManagedEvent(user, RoomAct.Remove, user, "") : default; // The user declines.
+    }
+
+    /// <summary>What a released client knows comes as the usual events, before the one that it passes over.</summary>
+    private IEnumerable<RoomEvent> EraseMember(EraseCommand erase)
+    {
+        var user = erase.User;
+        if (erase.Keeps(Gains.Membership)) yield break;
+        var leave = erase.Keeps(Gains.Invitation) ? default : Leave(user);
+        if (leave.Event is { } left) yield return left;
+        foreach (var later in leave.Then ?? []) yield return later;
+        if (leave.Event is LeftEvent || Succession.Remembers(user)) yield return new ErasedEvent(user);
+    }
+
+    private IEnumerable<RoomEvent> ErasePartner(EraseCommand erase)
+    {
+        var user = erase.User;
+        if (!RoomKey.PeopleOf(key).Contains(user)) yield break;
+        if (_blockers.Contains(user) && !erase.Keeps(Gains.Block)) yield return new BlockedEvent(user, IsOff: true);
+        yield return new ErasedEvent(user, erase.Keeps(Gains.Membership) ? erase.UpTo : 0);
     }
 
     private RoomDecision Manage(ManageCommand manage, RoomRole own)

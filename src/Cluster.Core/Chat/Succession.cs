@@ -43,6 +43,15 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
 
     public void Joins(string user) => _formerGuests.Remove(user);
 
+    /// <summary>The user would come back as a guest or as the owner.</summary>
+    public bool Remembers(string user) => user == _lastOwner || _formerGuests.Contains(user);
+
+    public void Forget(string user)
+    {
+        _formerGuests.Remove(user);
+        if (user == _lastOwner) _lastOwner = "";
+    }
+
     public RoomCharter SaveIn(RoomCharter charter) =>
         charter with { FormerGuests = [.. _formerGuests.Order(StringComparer.Ordinal)], LastOwner = _lastOwner };
 

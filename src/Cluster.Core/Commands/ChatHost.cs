@@ -183,6 +183,8 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
 
     public event Action? WentBack;
 
+    public event Action<string>? UserErased;
+
     public long OldestUnixMs => new DateTimeOffset(_journal.OldestTicks(), TimeSpan.Zero).ToUnixTimeMilliseconds();
 
     /// <summary>Rooms first, so that whoever reads again finds none that remembers too much.</summary>
@@ -214,12 +216,13 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
         }
     }
 
-    public async Task<bool> SetPresenceAsync(string user, Availability show, string text)
-    {
-        var (number, bucket) = (_calls.NextNumber(), PresenceRegion.BucketOf(user));
-        await Call(new PendingCall<IReadOnlyList<PersonPresence>>(number, bucket, new PresenceWord(bucket, number, user, show, text)) { GiveUpAtMs = GiveUpAtMs() }).ConfigureAwait(false);
-        return true;
-    }
+    public Task<bool> SetPresenceAsync(string user, Availability show, string text) =>
+        SendAsync(new PresenceWord(PresenceRegion.BucketOf(user), _calls.NextNumber(), user, show, text));
+
+    /// <summary>Deletes a user's status, and the time when they were seen last.</summary>
+    /// <exception cref="HostException">There was no answer.</exception>
+    public Task ErasePresenceAsync(string user) =>
+        SendAsync(new PresenceWord(PresenceRegion.BucketOf(user), _calls.NextNumber(), user, Availability.Available, "") { Erases = true });
 
     public void Watch(IPresenceListener listener, IReadOnlyList<string> users) => _watches.Set(listener, users);
 
@@ -238,6 +241,15 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
     internal PresenceAnnouncement? Held(PresenceRequest request) => _life is { } life ? _holdings.Answer(request.Bucket, life.Self) : null;
 
     internal void Noticed(string user) => RoomsChanged?.Invoke(user);
+
+    internal void Erased(string user) => UserErased?.Invoke(user);
+
+    private async Task<bool> SendAsync(PresenceWord word)
+    {
+        await Call(new PendingCall<IReadOnlyList<PersonPresence>>(word.Number, word.Bucket, word) { GiveUpAtMs = GiveUpAtMs() })
+            .ConfigureAwait(false);
+        return true;
+    }
 
     private async Task<bool> WriteAsync(StoreStatement statement)
     {

@@ -79,6 +79,7 @@ internal sealed class Conference : IRoomRules
         LeaveCommand or ConferenceCommand.Lose => new(Of(command.User).Standing is PersonStanding.Here or PersonStanding.Waiting ? new LeftEvent(command.User) : null),
         ConferenceCommand.Place place => new(_madeBy is null || place.Media == _media ? null : new ConferenceEvent.Placed(place.Media)),
         DeleteCommand delete => Delete(delete),
+        EraseCommand erase => RoomDecision.Of([.. Erase(erase)]),
         JoinCommand { GuestLink: { } link } guest when _madeBy is null || (link != _linkGeneration && JoinedSeq(guest.User) == 0) =>
             Refuse(RoomRefusal.LinkRevoked),
         _ when _hasEnded => Refuse(RoomRefusal.Ended),
@@ -101,7 +102,9 @@ internal sealed class Conference : IRoomRules
             ConferenceEvent.Scheduled => isMove ? [] : [.. _people.All.Select(person => Listed(person.Name))],
             ConferenceEvent.Did { Act: ConferenceAct.Invite } did => [new MemberChange(did.Whom, 0)],
             ConferenceEvent.Did { Act: ConferenceAct.End } => [MemberChange.Gone("")],
-            ConferenceEvent.Did { Act: ConferenceAct.Remove or ConferenceAct.Host or ConferenceAct.Unhost } did => [Listed(did.Whom)],
+            ConferenceEvent.Did { Act: ConferenceAct.Remove or ConferenceAct.Host or ConferenceAct.Unhost } did when !_hasEnded =>
+                [Listed(did.Whom)],
+            ErasedEvent { UpTo: 0 } => [MemberChange.Gone(happened.User)],
             CreatedEvent or JoinedEvent => [Listed(happened.User)],
             LeftEvent when !_hasEnded => [Listed(happened.User)],
             _ => [],
@@ -143,6 +146,9 @@ internal sealed class Conference : IRoomRules
                 break;
             case ConferenceEvent.Did did:
                 Apply(did, seq);
+                break;
+            case ErasedEvent erased:
+                Forget(erased);
                 break;
             case ConferenceEvent.Placed(var media):
                 _media = media;
@@ -241,6 +247,34 @@ internal sealed class Conference : IRoomRules
         : delete.Original is not { IsDeleted: false } message || (!delete.IsAdmin && delete.Of < ReadsFrom(delete.User)) ? Refuse(RoomRefusal.NoSuchMessage)
         : message.User == delete.User || Leads(delete) ? new(new DeletedEvent(delete.User, delete.Of))
         : Refuse(RoomRefusal.NotHost);
+
+    /// <summary>What a released client knows comes as the usual events, before the one that it passes over.</summary>
+    private IEnumerable<RoomEvent> Erase(EraseCommand erase)
+    {
+        var user = erase.User;
+        var person = Of(user);
+        var stays = erase.Keeps(Gains.Membership | Gains.Invitation | Gains.Host);
+        if (!stays && person.Standing is PersonStanding.Here or PersonStanding.Waiting) yield return new LeftEvent(user);
+        if (person.IsHost && !erase.Keeps(Gains.Host))
+        {
+            var successor = _people.SuccessorOf(user);
+            if (successor is { IsHost: false }) yield return new ConferenceEvent.Did("", ConferenceAct.Host, successor.Name, MediaKinds.None);
+            if (successor is not null || !stays) yield return new ConferenceEvent.Did("", ConferenceAct.Unhost, user, MediaKinds.None);
+        }
+
+        if (!stays && (Find(user) is not null || user == _madeBy)) yield return new ErasedEvent(user);
+        if (stays && _plan.HasLobby && Find(user) is not null && ReadsFrom(user) <= erase.UpTo) yield return new ErasedEvent(user, erase.UpTo);
+    }
+
+    /// <summary>A removal is a ban, and stays.</summary>
+    private void Forget(ErasedEvent erased)
+    {
+        var person = Of(erased.User);
+        if (erased.User == _madeBy) _madeBy = "";
+        if (erased.UpTo > 0) _people.Set(person with { ReadsFrom = erased.UpTo + 1 });
+        else if (person.Standing == PersonStanding.Removed) _people.Set(new Person(person.Name, person.Standing, person.Since));
+        else _people.Forget(person.Name);
+    }
 
     private RoomDecision Do(ConferenceCommand.Do act)
     {

@@ -32,6 +32,9 @@ public enum ConferenceEntryKind
 
     /// <summary>The user deleted the message <see cref="ConferenceEntry.Of"/>.</summary>
     Deleted,
+
+    /// <summary>The user was erased, and their id has lost the rights that it still had in the conference.</summary>
+    Erased,
 }
 
 /// <summary>An event in a conference.</summary>
@@ -95,6 +98,7 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
         SaidEvent => ConferenceEntryKind.Said,
         ConferenceEvent.Scheduled => ConferenceEntryKind.Scheduled,
         DeletedEvent => ConferenceEntryKind.Deleted,
+        ErasedEvent => ConferenceEntryKind.Erased,
         ConferenceEvent.Waits => ConferenceEntryKind.Waits,
         ConferenceEvent.Placed => ConferenceEntryKind.Placed,
         _ => ConferenceEntryKind.Did,

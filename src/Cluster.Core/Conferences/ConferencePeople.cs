@@ -14,6 +14,13 @@ internal sealed class ConferencePeople
     /// <summary>Null for whom it does not know.</summary>
     public Person? Find(string user) => _people.GetValueOrDefault(user);
 
+    /// <summary>Who leads in place of a host: another host, else the earliest who is here, else who may come in. Never a guest.</summary>
+    public Person? SuccessorOf(string host) => All
+        .Where(other => other.Name != host && (other.IsHost || other is { IsGuest: false, Standing: PersonStanding.Here or PersonStanding.Welcome }))
+        .OrderBy(other => (!other.IsHost, other.Standing != PersonStanding.Here, other.IsInvited, other.Since))
+        .ThenBy(other => other.Name, StringComparer.Ordinal)
+        .FirstOrDefault();
+
     public void Set(Person person)
     {
         if (!_people.ContainsKey(person.Name) && _people.Count >= Conference.KnownMax) ForgetOne();

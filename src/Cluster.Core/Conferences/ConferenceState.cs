@@ -3,7 +3,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Conferences;
 
 /// <summary>All that a conference knows, for snapshots and for those who ask.</summary>
-/// <param name="MadeBy">Who made it.</param>
+/// <param name="MadeBy">Who made it; empty if that user was erased.</param>
 /// <param name="Plan">What it is to be like.</param>
 /// <param name="IsStarted">A host has opened it.</param>
 /// <param name="IsLocked">No stranger may come in.</param>

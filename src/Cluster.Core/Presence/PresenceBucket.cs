@@ -1,4 +1,5 @@
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
@@ -26,6 +27,9 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     private readonly Cluster _cluster = Cluster.Get(Context.System);
     private readonly JournalStore _writer = JournalStore.Of(Context.System);
     private readonly HashSet<UniqueAddress> _unheard = [];
+
+    /// <summary>Users who were erased while they counted as connected. The end of that stay is not recorded.</summary>
+    private readonly HashSet<string> _erasedOnline = new(StringComparer.Ordinal);
     private bool _isLoaded;
     private readonly Queue<(PresenceQuestion Question, IActorRef Asker)> _waiting = new();
 
@@ -75,11 +79,15 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             case PresenceQuestion question when _waiting.Count < WaitingMax: // Else it is asked again.
                 _waiting.Enqueue((question, Sender));
                 break;
+            case PresenceWord { Erases: true } word:
+                if (_directory.IsOnline(word.User)) _erasedOnline.Add(word.User);
+                Write(word, PresenceSaid.Nothing, _store.Delete(word.User));
+                break;
             case PresenceWord word:
                 var before = _said.GetValueOrDefault(word.User, PresenceSaid.Nothing);
                 var said = before with { Show = word.Show, Text = word.Text };
                 if (word.Show == Availability.Invisible && before.Show != Availability.Invisible) said = said with { SeenUnixMs = _time.GetUtcNow().ToUnixTimeMilliseconds() }; // As if he had gone now.
-                _writer.WriteAsync(new StatementWork(_store.Save(word.User, said), CancellationToken.None)).PipeTo(Self, Sender, () => new Written(word, said), _ => new Written(word, null));
+                Write(word, said, _store.Save(word.User, said));
                 break;
             case Written { Said: { } written } word:
                 _said[word.Word.User] = written;
@@ -120,6 +128,10 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
 
     private void Load() => _store.LoadAsync(_bucket).PipeTo(Self, Self, people => new Loaded(people), _ => new Loaded(null));
 
+    private void Write(PresenceWord word, PresenceSaid said, StoreStatement statement) => _writer
+        .WriteAsync(new StatementWork(statement, CancellationToken.None))
+        .PipeTo(Self, Sender, () => new Written(word, said), _ => new Written(word, null));
+
     private void SeeWhoIsGone()
     {
         foreach (var silent in _watchers.Where(w => Now - w.Value.At > WatcherPatience).Select(w => w.Key).ToList()) _watchers.Remove(silent);
@@ -129,6 +141,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         var now = _time.GetUtcNow().ToUnixTimeMilliseconds();
         foreach (var user in gone.Where(user => !_directory.IsOnline(user)))
         {
+            if (_erasedOnline.Remove(user)) continue;
             var said = _said.GetValueOrDefault(user, PresenceSaid.Nothing);
             if (said.Show == Availability.Invisible) continue; // It would tell when he was there.
             _said[user] = said with { SeenUnixMs = now };

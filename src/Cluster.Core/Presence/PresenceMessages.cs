@@ -18,7 +18,11 @@ internal sealed record PresenceAnnouncement(string Bucket, UniqueAddress Node, l
 internal sealed record PresenceQuestion(string Bucket, long Number, IReadOnlyList<string> Users) : IPresenceMessage;
 
 /// <summary>A user says something of himself. Answered once it is on stable storage.</summary>
-internal sealed record PresenceWord(string Bucket, long Number, string User, Availability Show, string Text) : IPresenceMessage;
+internal sealed record PresenceWord(string Bucket, long Number, string User, Availability Show, string Text) : IPresenceMessage
+{
+    /// <summary>All that is kept of the user goes. A released node only sets the status.</summary>
+    public bool Erases { get; init; }
+}
 
 /// <summary>The answer to either.</summary>
 internal sealed record PresenceAnswer(long Number, IReadOnlyList<PersonPresence> People) : IWire, IDeadLetterSuppression;

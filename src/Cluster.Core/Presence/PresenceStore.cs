@@ -6,7 +6,7 @@ namespace ActorCluster.Presence;
 /// <summary>What people say of themselves and when they were seen last, for longer than a bucket lives. Thread-safe.</summary>
 internal sealed class PresenceStore
 {
-    private const string Table = "ac_person";
+    public const string Table = "ac_person";
 
     /// <summary>Most people whom a bucket knows; of those who were away for longest nobody remembers more than that they are.</summary>
     public const int PeopleMax = 20_000;

@@ -8,7 +8,7 @@ namespace ActorCluster.Rooms;
 /// <remarks>It writes beside the journal, not through it: who speaks does not wait for another one's pieces. Only what changes with a message is written with it.</remarks>
 internal sealed class FileStore(StoreAddress store, Func<long>? oldest = null) : IRoomFiles, IDisposable
 {
-    private const string Files = "ac_file";
+    public const string Files = "ac_file";
     private const string Pieces = "ac_file_part";
 
     /// <summary>Most files of one user that no message names.</summary>

@@ -98,6 +98,9 @@ internal interface IRoomHost
     /// <summary>The store may have lost commits: nothing that was read from it, or sent to clients, can be relied on.</summary>
     event Action? WentBack;
 
+    /// <summary>The rows of a user were erased: what this node remembers of them must go before the handler returns.</summary>
+    event Action<string>? UserErased;
+
     /// <summary>The time of the oldest event that may be read, in milliseconds since 1970.</summary>
     long OldestUnixMs => 0;
 

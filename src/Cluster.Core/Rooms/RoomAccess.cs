@@ -16,9 +16,14 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     public static RoomAccess Of(string room, RoomReply joined) =>
         new(joined.Since, Math.Max(FirstOf(RoomKey.KindOf(room), joined.Since), joined.ReadsFrom), Math.Max(joined.Head, joined.Since));
 
-    /// <summary>By a row of the user's own list, which does not say when a conference admitted the user.</summary>
-    public static RoomAccess Of(OwnRoom own) =>
-        RoomKey.KindOf(own.Room) is var kind && kind == RoomKind.Conference ? default : new(own.Since, FirstOf(kind, own.Since), own.Head);
+    /// <summary>For messages, by a row of the user's own list, which does not say when a conference admitted the user.</summary>
+    /// <remarks>A conversation has messages from before the membership only if an earlier owner of the id was erased.</remarks>
+    public static RoomAccess Of(OwnRoom own) => RoomKey.KindOf(own.Room) switch
+    {
+        RoomKind.Conference => default,
+        RoomKind.Direct => new(own.Since, own.Since, own.Head),
+        var kind => new(own.Since, FirstOf(kind, own.Since), own.Head),
+    };
 
     /// <summary>For what came before a leave. If the membership had ended already, only a room that anybody may join shows it.</summary>
     /// <param name="room">Its key.</param>

@@ -28,7 +28,8 @@ internal abstract partial class RoomActor
         // Taken now, saved once its newest event is written: a snapshot holds nothing that the journal lacks.
         if (_snapshot is null && SnapshotRule.IsDue(_memory.Head - _snapshotSeq, _memory.Size)) _snapshot = (_memory.Head, _memory.Save(nowUnixMs));
         if (message is not null) stored = WithMessage(stored, message);
-        else if (stored.Event is SaidEvent { Files: { Count: > 0 } files }) stored = stored with { Beside = [_journal.Files.Say(_room, _memory.Head, files)] };
+        else if (stored.Event is SaidEvent { Files: { Count: > 0 } files })
+            stored = stored with { Beside = [_journal.Files.Say(_room, _memory.Head, files), .. _journal.Rows.With(_room, stored, _memory.Head)] };
         else if (_journal.Rows.With(_room, stored, _memory.Head) is { Count: > 0 } beside) stored = stored with { Beside = beside };
         (_unwritten ??= []).Add(stored);
     }

@@ -21,4 +21,7 @@ internal sealed record RoomCharter(bool IsOwned, bool IsClosed, IReadOnlyList<st
 
     /// <summary>The users of a conversation who have blocked the other.</summary>
     public IReadOnlyList<string> Blockers { get; init; } = [];
+
+    /// <summary>The ids in a conversation whose users were erased, each with the first event that the id may read.</summary>
+    public IReadOnlyList<(string User, long Seq)> FirstReadable { get; init; } = [];
 }

@@ -38,6 +38,9 @@ public enum RoomEntryKind
 
     /// <summary>The user blocked the other user of a conversation, or with <see cref="RoomEntry.IsOff"/> ended that.</summary>
     Blocked,
+
+    /// <summary>The user was erased, and their id has lost the rights that it still had in the room.</summary>
+    Erased,
 }
 
 /// <summary>An event in a room.</summary>

@@ -120,6 +120,16 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
         TellAll();
     }
 
+    /// <inheritdoc cref="RoomStream.DropThrough" />
+    public void DropThrough(string user)
+    {
+        lock (_lock)
+        {
+            _stream.DropThrough(user);
+            _frame = null;
+        }
+    }
+
     /// <inheritdoc cref="RoomStream.TryPage" />
     public bool TryPage(long after, List<RoomItem> into, int max, long head)
     {

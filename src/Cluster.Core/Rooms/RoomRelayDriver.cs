@@ -14,6 +14,7 @@ internal sealed class RoomRelayDriver : IDisposable
     private readonly IRoomHost _host;
     private readonly Action<string> _tellFault;
     private readonly Timer _clock;
+    private volatile int _erasures;
 
     /// <param name="host">Has the rooms.</param>
     /// <param name="tellFault">Called once for each reason why items cannot be read, such as one that was written by a newer release.</param>
@@ -21,6 +22,7 @@ internal sealed class RoomRelayDriver : IDisposable
     {
         (_host, _tellFault) = (host, tellFault);
         host.WentBack += OutdateAll;
+        host.UserErased += DropItemsOf;
         _clock = new Timer(_ => Tick(), null, TickEvery, TickEvery);
     }
 
@@ -44,8 +46,9 @@ internal sealed class RoomRelayDriver : IDisposable
     {
         var items = new List<RoomItem>();
         if (_rooms.TryGetValue(room, out var relay) && relay.TryPage(after, items, limit, head)) return items;
+        var erasures = _erasures; // Rows that were read before an erasure must not be kept after it.
         var rows = await ReadAsync(room, after, limit).ConfigureAwait(false);
-        if (rows is not null) relay?.Preceded(rows);
+        if (rows is not null && erasures == _erasures) relay?.Preceded(rows);
         return rows;
     }
 
@@ -77,6 +80,7 @@ internal sealed class RoomRelayDriver : IDisposable
     public void Dispose()
     {
         _host.WentBack -= OutdateAll;
+        _host.UserErased -= DropItemsOf;
         _clock.Dispose();
     }
 
@@ -91,6 +95,12 @@ internal sealed class RoomRelayDriver : IDisposable
         var oldest = _host.OldestUnixMs;
         var rooms = _rooms.Count;
         foreach (var (_, relay) in _rooms) relay.Tick(oldest, rooms);
+    }
+
+    private void DropItemsOf(string user)
+    {
+        Interlocked.Increment(ref _erasures);
+        foreach (var (_, relay) in _rooms) relay.DropThrough(user);
     }
 
     private void OutdateAll()

@@ -17,6 +17,7 @@ internal sealed class RoomRows
     private readonly string _read;
     private readonly string _block;
     private readonly string _unblock;
+    private readonly string _unhide;
 
     public RoomRows(StoreAddress store)
     {
@@ -36,6 +37,7 @@ internal sealed class RoomRows
             """;
         _block = $"INSERT INTO {store.Table(RoomSchema.Blocks)} VALUES(@user, @other) ON CONFLICT DO NOTHING";
         _unblock = $"DELETE FROM {store.Table(RoomSchema.Blocks)} WHERE user_name = @user AND blocked = @other";
+        _unhide = $"DELETE FROM {store.Table(RoomSchema.Hidden)} WHERE user_name = @user AND room = @room";
         _rewrite = $"UPDATE {store.Table(JournalSchema.Journal)} SET message = @message WHERE persistence_id = @room AND sequence_number = @seq";
         var head = $"(SELECT max(sequence_number) FROM {store.Table(JournalSchema.Journal)} WHERE persistence_id = @room)";
         _read = $"UPDATE {members} SET read_to = CASE WHEN @seq < {head} THEN @seq ELSE {head} END WHERE user_name = @user AND room = @room AND read_to < @seq AND since > 0";
@@ -56,6 +58,12 @@ internal sealed class RoomRows
                 break;
             case BlockedEvent(var user, var isOff):
                 statements.Add(new StoreStatement(isOff ? _unblock : _block, ("user", user), ("other", RoomKey.OtherOf(room, user))));
+                break;
+            case ErasedEvent { UpTo: > 0 } erased:
+                statements.Add(Read(room, erased.User, erased.UpTo));
+                break;
+            case ErasedEvent erased:
+                statements.Add(new StoreStatement(_unhide, ("user", erased.User), ("room", id)));
                 break;
             case DataSetEvent set:
                 statements.Add(Data(id, set.Type, set.Data));

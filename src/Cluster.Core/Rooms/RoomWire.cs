@@ -120,6 +120,7 @@ internal static partial class RoomWire
                 LastOwner = charter.LastOwner,
                 Blockers = { charter.Blockers },
             };
+            foreach (var (user, first) in charter.FirstReadable) wire.Charter.FirstReadable.Add(user, first);
         }
         foreach (var (user, seq, role) in snapshot.Members)
             wire.Members.Add(new Wire.RoomSnapshot.Types.Member { User = user, JoinedSeq = seq, Role = role - RoomRole.Member });
@@ -161,6 +162,7 @@ internal static partial class RoomWire
         FormerGuests = [.. wire.FormerGuests],
         LastOwner = wire.LastOwner,
         Blockers = [.. wire.Blockers],
+        FirstReadable = [.. wire.FirstReadable.Select(first => (first.Key, first.Value))],
     };
 
     private static ClientCommands From(Wire.RoomSnapshot.Types.Client wire) => new(

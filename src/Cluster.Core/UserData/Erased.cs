@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.UserData;
@@ -36,6 +37,23 @@ internal static class Erased
         CreatedEvent created => created.Topic,
         ManagedEvent { Act: RoomAct.Topic } managed => managed.Text,
         _ => "",
+    };
+
+    /// <summary>Whether an event is the user's own, and not what is left of an earlier owner of the id.</summary>
+    public static bool IsOfPresentOwner(UserRow row, string user, long erasedUpTo) =>
+        row.Stored.Event is not ErasedEvent && row.Stored.Event.User == user && (row.Position > erasedUpTo || Of(row.Stored, user) is not null);
+
+    /// <summary>What an event that came after an erasure gave the id's next owner.</summary>
+    public static Gains GainsBy(RoomEvent happened, RoomKind kind, string user) => happened switch
+    {
+        SaidEvent or CreatedEvent when kind == RoomKind.Direct => Gains.Membership,
+        CreatedEvent or ConferenceEvent.Scheduled when happened.User == user => Gains.Membership | Gains.Host,
+        JoinedEvent or ConferenceEvent.Waits when happened.User == user => Gains.Membership,
+        BlockedEvent { IsOff: false } when happened.User == user => Gains.Block,
+        _ when UserRows.TargetOf(happened) != user => Gains.None,
+        ManagedEvent { Act: RoomAct.Invite } or ConferenceEvent.Did { Act: ConferenceAct.Invite or ConferenceAct.Admit } => Gains.Invitation,
+        ConferenceEvent.Did { Act: ConferenceAct.Host } => Gains.Host,
+        _ => Gains.None,
     };
 
     /// <summary>The command's fingerprint goes too, since a short text can be guessed from it.</summary>

@@ -16,7 +16,7 @@ namespace ActorCluster.UserData;
 /// A message is deleted by its room, because the room may be rewriting its row at that moment. Rows that no room changes are rewritten here:
 /// the user's other events, expired messages, and those of a room that cannot be woken.
 /// </remarks>
-internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal journal, JournalStore writer)
+internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal journal, JournalStore writer, NodeCaches caches)
 {
     private const int RoomsAtOnce = 64;
     private const int AttemptsMax = 3;
@@ -30,10 +30,16 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
     private readonly IndexTables _index = new(journal.Store);
     private readonly TrustedCalls _calls = new(host);
 
-    /// <summary>Throws if a room or the database does not answer; run it again then.</summary>
-    public async Task RunAsync(StoreLine line, CancellationToken stop)
+    private UserTraces Traces => new(_store, _reader, _user);
+
+    /// <summary>The first part, which nodes of every release can take part in. Returns what it had to leave, for the operator.</summary>
+    /// <remarks>Like the second, it throws if a room or the database does not answer; run it again then.</remarks>
+    public async Task<string> EraseContentAsync(StoreLine line, CancellationToken stop)
     {
-        await LeaveAsync(stop).ConfigureAwait(false);
+        // First, so that the user can add nothing to a room while it is being searched.
+        await foreach (var rooms in Traces.ListedAsync(stop).ConfigureAwait(false))
+            await InParallelAsync(rooms, room => TryAsync(room, new LeaveCommand(_user), stop), stop).ConfigureAwait(false);
+
         var rows = new UserRows(_store, _reader, _user);
         var position = erasure.Position;
         while (await rows.NextAsync(position).ConfigureAwait(false) is var (found, reached))
@@ -47,26 +53,48 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
         }
 
         await WriteAsync(_index.Release, stop).ConfigureAwait(false);
-        await LeaveAsync(stop).ConfigureAwait(false); // The deletions have brought hidden conversations back.
         await ForgetAsync(stop).ConfigureAwait(false);
+        await caches.DropAsync(_user, stop).ConfigureAwait(false);
         while (await line.ReadAsync(db => db.CountAsync(_index.CountOutdated)).ConfigureAwait(false) > 0)
             await Task.Delay(s_pause, stop).ConfigureAwait(false);
         var remains = await line.ReadAsync(db => FormerTables.AdviceAsync(db, _store)).ConfigureAwait(false);
-        if (rows.Damaged > 0) remains = $"Damaged rows of the journal that name the user were left as they are: {rows.Damaged}. {remains}".Trim();
-        await WriteAsync([_table.Finish(erasure, remains)], stop).ConfigureAwait(false);
+        return rows.Damaged == 0 ? remains
+            : $"Damaged rows of the journal that name the user were left as they are: {rows.Damaged}. {remains}".Trim();
     }
 
-    /// <summary>First, so that the user can add nothing to a room while it is being searched.</summary>
-    private async Task LeaveAsync(CancellationToken stop)
+    /// <summary>The second part, which needs <see cref="EraseCodec.Capability"/> of all members: the id loses its rights.</summary>
+    public async Task FinishAsync(string remains, CancellationToken stop)
     {
-        var page = $"SELECT room FROM {_store.Table(RoomSchema.Members)} WHERE user_name = @user AND room > @after ORDER BY room LIMIT {OwnRooms.RoomsMax}";
-        for (var after = ""; ;)
+        await InEachRoomAsync(room => TryAsync(room, new EraseCommand(_user), stop), stop).ConfigureAwait(false);
+
+        // Rooms that cannot be woken have left their rows.
+        var rows = ((string[])[RoomSchema.Members, RoomSchema.Hidden, RoomSchema.Blocks]).Select(table => new StoreStatement(
+            $"DELETE FROM {_store.Table(table)} WHERE user_name = @user {(table == RoomSchema.Members ? "AND room NOT LIKE 'direct/%'" : "")}",
+            ("user", _user)));
+        await WriteAsync([.. rows, .. _table.Finish(erasure, remains)], stop).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// The second part for an erasure that a node of 0.2.1 has called done. The id may have a new owner by now, who keeps all
+    /// that came after the last position that the erasure has read.
+    /// </summary>
+    public async Task CompleteAsync(CancellationToken stop)
+    {
+        await caches.DropAsync(_user, stop).ConfigureAwait(false);
+        if (await new PresenceStore(_store).FindAsync(_user).ConfigureAwait(false) is []) await ErasePresenceAsync().ConfigureAwait(false);
+        await InEachRoomAsync(async room =>
         {
-            var ids = await _reader.ReadAsync(new(page, ("user", _user), ("after", after)), row => row.GetString(0)).ConfigureAwait(false);
-            if (ids.Count == 0) return;
-            await InParallelAsync(ids, id => TryAsync(RoomJournal.RoomOf(id), new LeaveCommand(_user), stop), stop).ConfigureAwait(false);
-            after = ids[^1];
-        }
+            if (await Traces.AsOfAsync(room, erasure.Position).ConfigureAwait(false) is { } command)
+                await TryAsync(room, command, stop).ConfigureAwait(false);
+        }, stop).ConfigureAwait(false);
+        await WriteAsync([_table.Complete(erasure)], stop).ConfigureAwait(false);
+    }
+
+    private async Task InEachRoomAsync(Func<string, Task> each, CancellationToken stop)
+    {
+        var visited = new HashSet<string>(StringComparer.Ordinal);
+        await foreach (var rooms in Traces.RoomsAsync(skipsMessages: true, stop).ConfigureAwait(false))
+            await InParallelAsync(rooms.FindAll(visited.Add), each, stop).ConfigureAwait(false);
     }
 
     private async Task EraseAsync(List<UserRow> rows, CancellationToken stop)
@@ -76,6 +104,7 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
         {
             foreach (var row in room)
             {
+                await ClearTopicAsync(row, stop).ConfigureAwait(false);
                 foreach (var command in Erased.CommandsFor(row, _user))
                 {
                     if (!await TryAsync(row.Room, command, stop).ConfigureAwait(false)) unchanged.Add(row);
@@ -83,6 +112,14 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
             }
         }, stop).ConfigureAwait(false);
         foreach (var some in unchanged.SelectMany(Rewrite).Chunk(RowsPerCommit)) await WriteAsync(some, stop).ConfigureAwait(false);
+    }
+
+    /// <summary>If the room still has the topic of this event, it gets an empty one, so that its clients and the feed learn of it.</summary>
+    private async Task ClearTopicAsync(UserRow row, CancellationToken stop)
+    {
+        if (Erased.TopicOf(row.Stored.Event) is not { Length: > 0 } topic) return;
+        if (await journal.Catalog.FindAsync(row.Room).ConfigureAwait(false) is [var room] && room.Topic == topic)
+            await TryAsync(row.Room, new ManageCommand("", RoomAct.Topic) { IsAdmin = true }, stop).ConfigureAwait(false);
     }
 
     private IEnumerable<StoreStatement> Rewrite(UserRow row)
@@ -106,22 +143,25 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
     private async Task ForgetAsync(CancellationToken stop)
     {
         await journal.Files.DropAllOfAsync(_user, stop).ConfigureAwait(false);
-        try
-        {
-            await host.SetPresenceAsync(_user, Availability.Available, "").ConfigureAwait(false); // The status is in memory too.
-        }
-        catch (HostException failure) when (failure.Kind == HostFailure.NotHosted)
-        {
-            // The row goes below.
-        }
-
+        await ErasePresenceAsync().ConfigureAwait(false);
         await WriteAsync(
         [
             new PresenceStore(_store).Delete(_user),
             .. journal.Mentions.Tables.Forget(_user),
             new($"DELETE FROM {_store.Table(RoomSchema.DisplayNames)} WHERE user_name = @user", ("user", _user)),
-            new($"DELETE FROM {_store.Table(RoomSchema.Members)} WHERE user_name = @user AND room NOT LIKE 'direct/%'", ("user", _user)),
         ], stop).ConfigureAwait(false);
+    }
+
+    private async Task ErasePresenceAsync()
+    {
+        try
+        {
+            await host.ErasePresenceAsync(_user).ConfigureAwait(false);
+        }
+        catch (HostException failure) when (failure.Kind == HostFailure.NotHosted)
+        {
+            // Then it is in nobody's memory.
+        }
     }
 
     /// <summary>False if the room refuses for good.</summary>

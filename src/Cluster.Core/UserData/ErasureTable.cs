@@ -1,3 +1,4 @@
+using System.Data.Common;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using ActorCluster.Users;
@@ -5,11 +6,21 @@ using ActorCluster.Users;
 namespace ActorCluster.UserData;
 
 /// <summary>One row for each user whose erasure was requested, with how far it has come.</summary>
+/// <remarks>
+/// A node of 0.2.1 sets <c>done</c> without taking the id's rights. So a second table says which request is complete, and up to
+/// which position of the journal the id's events are those of an erased user.
+/// </remarks>
 internal sealed class ErasureTable(StoreAddress store)
 {
-    private const int Kept = 1_000;
+    public const string Requests = "ac_erasure";
+    public const string Completions = "ac_erased";
 
-    private readonly string _table = store.Table("ac_erasure");
+    private const int Kept = 1_000;
+    private const string IsComplete = "coalesce(c.complete, 0) = 1";
+
+    private readonly string _table = store.Table(Requests);
+    private readonly string _completions = store.Table(Completions);
+    private readonly string _lastPosition = $"(SELECT coalesce(max(ordering), 1) FROM {store.Table(JournalSchema.Journal)})";
 
     public IReadOnlyList<string> Statements =>
     [
@@ -19,38 +30,93 @@ internal sealed class ErasureTable(StoreAddress store)
         """,
     ];
 
+    public IReadOnlyList<string> ForCompletions =>
+    [
+        $"""
+        CREATE TABLE IF NOT EXISTS {_completions}(
+            user_name TEXT PRIMARY KEY, at BIGINT NOT NULL, position BIGINT NOT NULL, complete INTEGER NOT NULL)
+        """,
+    ];
+
+    private string Joined => $"{_table} e LEFT JOIN {_completions} c ON c.user_name = e.user_name AND c.at = e.at";
+
     /// <summary>An erasure that is under way goes on; a finished one begins again.</summary>
     public Task RequestAsync(StoreSession db, string user) => db.RunAllAsync(
     [
-        new($"DELETE FROM {_table} WHERE done = 1 AND (user_name = @user OR at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {Kept}))", ("user", user)),
+        new(
+            $"""
+            DELETE FROM {_table} WHERE done = 1 AND (user_name = @user OR user_name IN (
+                SELECT e.user_name FROM {Joined}
+                WHERE {IsComplete} AND e.at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {Kept})))
+            """,
+            ("user", user)),
         new($"INSERT INTO {_table} VALUES(@user, {store.Sql.NowMs}, 0, 0, 0, '') ON CONFLICT DO NOTHING", ("user", user)),
+        new(
+            $"""
+            INSERT INTO {_completions} SELECT user_name, at, 0, 0 FROM {_table} WHERE user_name = @user
+            ON CONFLICT (user_name) DO UPDATE SET at = excluded.at, complete = 0
+            """,
+            ("user", user)),
     ]);
 
     public async Task<UserErasure?> FindAsync(StoreSession db, string user) =>
-        (await ReadAsync(db, "WHERE user_name = @user", ("user", user)).ConfigureAwait(false)).FirstOrDefault();
+        (await ReadAsync(db, "WHERE e.user_name = @user", ("user", user)).ConfigureAwait(false)).FirstOrDefault();
 
-    /// <summary>The oldest first.</summary>
-    public Task<List<UserErasure>> OpenAsync(StoreSession db) => ReadAsync(db, $"WHERE done = 0 ORDER BY at LIMIT {Kept}");
+    /// <summary>Those that are not complete: first the requests that somebody may wait for, then the oldest.</summary>
+    public Task<List<UserErasure>> OpenAsync(StoreSession db) =>
+        ReadAsync(db, $"WHERE NOT {IsComplete} ORDER BY e.done, e.at LIMIT {Kept}");
 
-    public Task<List<UserErasure>> NewestAsync(StoreSession db, int most) => ReadAsync(db, $"ORDER BY at DESC LIMIT {most}");
+    public Task<List<UserErasure>> NewestAsync(StoreSession db, int most) => ReadAsync(db, $"ORDER BY e.at DESC LIMIT {most}");
+
+    /// <summary>The position up to which the events of an id are those of an erased user; 0 for none.</summary>
+    public async Task<long> ErasedUpToAsync(StoreReader reader, string user) => (await reader.ReadAsync(
+        new StoreStatement(
+            $"""
+            SELECT position FROM {_completions} WHERE user_name = @user
+            UNION ALL SELECT position FROM {_table} WHERE user_name = @user AND done = 1
+            """,
+            ("user", user)),
+        row => row.GetInt64(0)).ConfigureAwait(false)).DefaultIfEmpty().Max();
 
     public StoreStatement Advance(UserErasure erasure, long position, long messages) => new(
         $"UPDATE {_table} SET position = @position, messages = messages + @messages WHERE user_name = @user AND at = @at AND position < @position",
-        ("position", position), ("messages", messages), ("user", erasure.User), ("at", erasure.RequestedAt.ToUnixTimeMilliseconds()));
+        [("position", position), ("messages", messages), .. KeyOf(erasure)]);
 
-    public StoreStatement Finish(UserErasure erasure, string remains) => new(
-        $"UPDATE {_table} SET done = 1, remains = @remains WHERE user_name = @user AND at = @at",
-        ("remains", remains), ("user", erasure.User), ("at", erasure.RequestedAt.ToUnixTimeMilliseconds()));
+    public StoreStatement[] Finish(UserErasure erasure, string remains) =>
+    [
+        new(
+            $"UPDATE {_table} SET done = 1, remains = @remains, position = {_lastPosition} WHERE user_name = @user AND at = @at",
+            [("remains", remains), .. KeyOf(erasure)]),
+        Complete(erasure),
+    ];
 
-    private Task<List<UserErasure>> ReadAsync(StoreSession db, string which, params (string, object?)[] values) => db.ReadAsync(
-        row => new UserErasure(row.GetString(0), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)))
+    public StoreStatement Complete(UserErasure erasure) => new(
+        $"""
+        INSERT INTO {_completions} SELECT user_name, at, position, 1 FROM {_table} WHERE user_name = @user AND at = @at
+        ON CONFLICT (user_name) DO UPDATE SET at = excluded.at, position = excluded.position, complete = 1
+        """,
+        [.. KeyOf(erasure)]);
+
+    private static (string, object)[] KeyOf(UserErasure erasure) =>
+        [("user", erasure.User), ("at", erasure.RequestedAt.ToUnixTimeMilliseconds())];
+
+    private static UserErasure ErasureOf(DbDataReader row)
+    {
+        // What 0.2.1 has taken and called done stays done, while it is completed in the background.
+        var isDone = row.GetInt32(4) == 1 && (row.IsDBNull(6) || row.GetInt32(6) == 1);
+        return new UserErasure(row.GetString(0), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)))
         {
             Position = row.GetInt64(2),
             Messages = row.GetInt64(3),
-            IsDone = row.GetInt32(4) == 1,
+            IsContentErased = row.GetInt32(4) == 1,
+            IsDone = isDone,
             Remains = row.GetString(5),
-            Progress = row.GetInt32(4) == 1 ? 1 : Math.Min(0.99, (double)row.GetInt64(2) / row.GetInt64(6)),
-        },
-        $"SELECT user_name, at, position, messages, done, remains, (SELECT coalesce(max(ordering), 1) FROM {store.Table(JournalSchema.Journal)}) FROM {_table} {which}",
+            Progress = isDone ? 1 : Math.Min(0.99, (double)row.GetInt64(2) / row.GetInt64(7)),
+        };
+    }
+
+    private Task<List<UserErasure>> ReadAsync(StoreSession db, string which, params (string, object?)[] values) => db.ReadAsync(
+        ErasureOf,
+        $"SELECT e.user_name, e.at, e.position, e.messages, e.done, e.remains, c.complete, {_lastPosition} FROM {Joined} {which}",
         values);
 }

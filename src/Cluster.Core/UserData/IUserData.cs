@@ -11,21 +11,25 @@ public interface IUserData
     /// <param name="cancel">Stops the export, and leaves the file incomplete.</param>
     /// <exception cref="ChatRoomException">The database is unavailable.</exception>
     /// <exception cref="ArgumentException">The id is invalid.</exception>
+    /// <exception cref="UnknownUserException">Nothing is stored of the id. Nothing was written.</exception>
     Task ExportAsync(string user, Stream target, CancellationToken cancel = default);
 
     /// <summary>
-    /// Takes the user out of their rooms, and deletes their messages, reactions, files, status and display name, for good. Lock the account
-    /// first: what the user writes later stays. The request is stored, and another node continues it if one fails.
+    /// Deletes the user's messages, reactions, files, status and display name for good, and takes all memberships and rights from
+    /// the id, so that its next owner inherits nothing. Lock the account first: what the user writes later stays. The request is
+    /// stored, and another node continues it if one fails. During a rolling update it ends only once all nodes are updated.
     /// </summary>
     /// <param name="user">The user's id, exactly as it is stored.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The finished erasure.</returns>
     /// <exception cref="ChatRoomException">The database is unavailable. Call again: an erasure that has begun continues.</exception>
     /// <exception cref="ArgumentException">The id is invalid.</exception>
+    /// <exception cref="UnknownUserException">Nothing is stored of the id, and it was never erased.</exception>
     Task<UserErasure> EraseAsync(string user, CancellationToken cancel = default);
 
     /// <summary>Returns the latest erasure of a user; null if none is among the newest 1,000.</summary>
-    /// <inheritdoc cref="ExportAsync" path="/exception" />
+    /// <exception cref="ChatRoomException">The database is unavailable.</exception>
+    /// <exception cref="ArgumentException">The id is invalid.</exception>
     Task<UserErasure?> FindErasureAsync(string user, CancellationToken cancel = default);
 }
 
@@ -47,4 +51,7 @@ public sealed record UserErasure(string User, DateTimeOffset RequestedAt)
     public string Remains { get; init; } = "";
 
     internal long Position { get; init; }
+
+    /// <summary>A node has marked the request as done. If that was a node of 0.2.1, the id still has rights.</summary>
+    internal bool IsContentErased { get; init; }
 }

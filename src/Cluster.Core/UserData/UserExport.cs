@@ -76,11 +76,12 @@ internal sealed class UserExport(string user, RoomJournal journal)
     private async Task WriteMessagesAsync(Utf8JsonWriter json, CancellationToken cancel)
     {
         var rows = new UserRows(journal.Store, _reader, user);
+        var erasedUpTo = await new ErasureTable(journal.Store).ErasedUpToAsync(_reader, user).ConfigureAwait(false);
         var position = 0L;
         json.WriteStartArray();
         while (await rows.NextAsync(position, journal.OldestTicks()).ConfigureAwait(false) is var (found, reached))
         {
-            foreach (var row in found.Where(row => row.Stored.Event.User == user))
+            foreach (var row in found.Where(row => Erased.IsOfPresentOwner(row, user, erasedUpTo)))
                 ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq));
             await json.FlushAsync(cancel).ConfigureAwait(false);
             cancel.ThrowIfCancellationRequested();

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Text;
+using ActorCluster.Conferences;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -23,10 +24,22 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
+    /// <summary>Also finds the events that do something to the user, such as an invitation.</summary>
+    public bool AlsoAsTarget { get; init; }
+
+    /// <summary>Leaves out messages, which are most of the journal.</summary>
+    public bool SkipsMessages { get; init; }
+
     /// <summary>How many rows with the user's id in their bytes could not be read.</summary>
     public int Damaged { get; private set; }
 
-    public static bool HasReacted(SaidEvent said, string user) => said.Reactions.Any(reaction => reaction.Users.Contains(user));
+    /// <summary>The user to whom an event does something; empty for none.</summary>
+    public static string TargetOf(RoomEvent happened) => happened switch
+    {
+        ManagedEvent managed => managed.Whom,
+        ConferenceEvent.Did did => did.Whom,
+        _ => "",
+    };
 
     /// <summary>The next rows, and the position up to which the journal was read; null at its end.</summary>
     /// <param name="after">The position to continue after.</param>
@@ -46,6 +59,7 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
                 $"""
                 SELECT ordering, persistence_id, sequence_number, manifest, message FROM {_journal}
                 WHERE ordering > @after AND ordering <= @last AND created >= @oldest AND {store.Sql.HasBytes("message", "user")}
+                {(SkipsMessages ? $"AND manifest <> '{RoomWire.Message}'" : "")}
                 ORDER BY ordering LIMIT {RowsMax}
                 """,
                 ("after", after), ("last", last), ("oldest", oldest), ("user", Encoding.UTF8.GetBytes(user))),
@@ -67,7 +81,8 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
             return null;
         }
 
-        return stored.Event.User == user || (stored.Event is SaidEvent said && HasReacted(said, user))
+        return stored.Event.User == user || (AlsoAsTarget && TargetOf(stored.Event) == user)
+            || (stored.Event is SaidEvent said && said.HasReactionOf(user))
             ? new UserRow(row.GetInt64(0), RoomJournal.RoomOf(row.GetString(1)), row.GetInt64(2), stored, bytes)
             : null;
     }

@@ -4,6 +4,7 @@ using ActorCluster.Admin;
 using ActorCluster.Jobs;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
+using ActorCluster.Users;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -43,13 +44,22 @@ internal static class CentreCalls
     /// <summary>A user's data as a ZIP file. If it fails half-way, the connection is broken off.</summary>
     public static Task ExportAsync(HttpContext context, string who) => TryAsync(context, async _ =>
     {
-        var user = ChatNames.User(new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value)).Needed("of"));
+        var asked = new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
+        var user = ChatNames.User(asked.Needed("of"));
+        var users = context.RequestServices.GetRequiredService<UserDataClient>();
+        if (asked["check"] == "true")
+        {
+            // A page cannot read the answer to a download, so it asks first.
+            await users.RequireKnownAsync(user, context.RequestAborted).ConfigureAwait(false);
+            await AnswerAsync(context, StatusCodes.Status200OK, new Outcome(true, $"{user} can be exported.")).ConfigureAwait(false);
+            return;
+        }
+
         CentreFiles.Begin(context, "application/zip");
         context.Response.ContentType = "application/zip";
         var attachment = new ContentDispositionHeaderValue("attachment");
         attachment.SetHttpFileName($"export-{user}.zip");
         context.Response.GetTypedHeaders().ContentDisposition = attachment;
-        var users = context.RequestServices.GetRequiredService<UserDataClient>();
         await users.ExportAsync(who, user, context.Response.BodyWriter.AsStream(leaveOpen: true), context.RequestAborted).ConfigureAwait(false);
     });
 
@@ -73,6 +83,12 @@ internal static class CentreCalls
         try
         {
             await serve(context.Request.RouteValues["name"] as string ?? "").ConfigureAwait(false);
+        }
+        catch (UnknownUserException unknown)
+        {
+            context.Response.Headers.Remove(HeaderNames.ContentDisposition);
+            var answer = new JsonObject { ["done"] = false, ["code"] = UnknownUserException.Code, ["reason"] = unknown.Message };
+            await SendAsync(context, StatusCodes.Status400BadRequest, answer).ConfigureAwait(false);
         }
         catch (Exception cause) when (!context.Response.HasStarted && cause is ArgumentException or StoreUnavailableException or JobException or HostException)
         {

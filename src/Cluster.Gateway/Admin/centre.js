@@ -111,6 +111,12 @@ function ask({ label, question, follows = '', action, body, field }) {
   dialog.showModal();
 }
 
+async function download(user) {
+  const { done, reason } = await call(urlOf('export', { of: user, check: 'true' }));
+  write($('outcome'), done ? '' : reason);
+  if (done) Object.assign(element('a'), { href: urlOf('export', { of: user }), download: '' }).click();
+}
+
 function turnTo(pages) {
   [trail, page] = [pages, {}];
   draw();
@@ -135,7 +141,7 @@ $('user-data').onsubmit = event => {
   event.preventDefault();
   const user = $('user-data').user.value.trim();
   if (event.submitter === $('erase')) ask(erasureOf(user));
-  else Object.assign(element('a'), { href: urlOf('export', { of: user }), download: '' }).click();
+  else download(user);
 };
 $('back').onclick = () => turnTo(trail.slice(0, -1));
 $('further').onclick = () => turnTo([...trail, page.next]);

@@ -31,11 +31,13 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     }
 
     /// <summary>Resolves the other user of a direct conversation. False if there is no such user.</summary>
+    /// <remarks>The id of a conversation that exists keeps its meaning, even if the directory now takes it for another user.</remarks>
     public async ValueTask<bool> LearnAsync(Caller caller, string room)
     {
         if (!IsUnresolved(room)) return true;
         var name = RoomKey.NameOf(room);
         if (!(await directory!.ResolveAsync(caller, [name]).ConfigureAwait(false)).TryGetValue(name, out var id)) return false;
+        if (id != name && await TalksToAsync(name).ConfigureAwait(false)) return false;
         if (_partners.Count < PartnersMax) ImmutableInterlocked.TryAdd(ref _partners, name, id);
         else if (name != id) throw new HostException(HostFailure.Faulted, $"This connection has named {PartnersMax} users; use their ids, or reconnect.");
         return true;
@@ -50,7 +52,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         if (!NeedsDirectory(command)) return Result.Of(command);
         // A conversation with a user who was deleted since can still be read.
         if (command.Room is { } room && !await LearnAsync(caller, room).ConfigureAwait(false)
-            && (command.Name is "say" or "attach" || (await host.StandingAsync(KeyOf(room)!, user).ConfigureAwait(false)).JoinedSeq == 0))
+            && (command.Name is "say" or "attach" || !await TalksToAsync(RoomKey.NameOf(room)).ConfigureAwait(false)))
             return UserLookup.Unknown(RoomKey.NameOf(room));
         if (HasAuthor(command) && (await directory!.ResolveAsync(caller, [command.Fields.Author]).ConfigureAwait(false)).Values.FirstOrDefault() is { } author)
             return Result.Of(command with { Fields = command.Fields with { Author = author } });
@@ -66,6 +68,9 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
 
     private static bool HasUsers(ClientFrame.Command command) =>
         command is { Name: "presence" or "watch" or "users", Users.Length: > 0 and <= GatewayLimits.WatchedMax };
+
+    private async Task<bool> TalksToAsync(string id) =>
+        (await host.StandingAsync(RoomKey.Direct(user, id), user).ConfigureAwait(false)).JoinedSeq > 0;
 
     private bool IsUnresolved(string room) => directory is not null && RoomKey.KindOf(room) == RoomKind.Direct
         && RoomKey.NameOf(room) is var name && name != user && ChatNames.IsUser(name) && !_partners.ContainsKey(name);

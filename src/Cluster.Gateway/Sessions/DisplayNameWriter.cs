@@ -20,6 +20,9 @@ internal sealed class DisplayNameWriter(IChatHost host, TimeProvider time)
         await WriteAsync(user, name).WaitAsync(s_patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
+    /// <summary>The stored name is gone, so the next sign-in must write it again.</summary>
+    public void Forget(string user) => _written.TryRemove(user, out _);
+
     private async Task WriteAsync(string user, string name)
     {
         if (!await host.SetDisplayNameAsync(user, name).ConfigureAwait(false)) return;

@@ -50,6 +50,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         Options = options.Value;
         AccessTokens = new AccessTokens(services, Options);
         DisplayNames = new DisplayNameWriter(host, _time);
+        host.UserErased += DisplayNames.Forget;
         Dispatcher = new CommandDispatcher(host)
         {
             Media = media,

@@ -15,7 +15,7 @@ type Open<Known extends string> = Known | (string & {});
 
 export type ItemKind = Open<
   | 'message' | 'edited' | 'deleted' | 'reacted' | 'pinned' | 'created' | 'joined' | 'left' | 'digest' | 'did' | 'data' | 'blocked'
-  | 'scheduled' | 'waits' | 'placed'>;
+  | 'erased' | 'scheduled' | 'waits' | 'placed'>;
 
 export type ErrorCode = Open<
   | 'NoUser' | 'OtherUser' | 'Expired' | 'ForeignOrigin' | 'Unreachable' | 'Disposed' | 'ClientReset' | 'HandlerFailed' | 'TooManyWaiting'

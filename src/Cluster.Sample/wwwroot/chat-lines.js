@@ -26,6 +26,7 @@ const NOTES = {
   guest: values => tNodes('{user} made {whom} a guest', values),
   title: values => tNodes('{user} calls the room “{text}”', values),
   topic: values => tNodes('{user} set the topic “{text}”', values),
+  erased: values => tNodes('The data of {user} was erased', values),
   close: values => tNodes('{user} closed the room', values),
   open: values => tNodes('{user} opened the room', values),
 };

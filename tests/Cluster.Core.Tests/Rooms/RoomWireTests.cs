@@ -23,6 +23,7 @@ public class RoomWireTests
         ["room.joined.v1"] = ("0A03626F6218FBE4CA91AF3321080706050403020129181716151413121130053802", new StoredEvent(new JoinedEvent("bob"), At, Id, 2)),
         ["room.data.v1"] = ("0A01611805CA010174D2010137", new StoredEvent(new DataSetEvent("a", "t", "7"), 5, default, null)),
         ["room.pinned.v1"] = ("0A03616E6E1805880107900101", new StoredEvent(new PinnedEvent("ann", 7, IsOff: true), 5, default, null)),
+        ["room.erased.v1"] = ("0A03616E6E1805880107", new StoredEvent(new ErasedEvent("ann", UpTo: 7), 5, default, null)),
         ["room.blocked.v1"] = ("0A03616E6E1805900101", new StoredEvent(new BlockedEvent("ann", IsOff: true), 5, default, null)),
         ["room.left.v1"] = ("0A03626F6218FBE4CA91AF333800", new StoredEvent(new LeftEvent("bob"), At, default, 0)),
         ["room.message.v1"] = ("0A03616E6E120368C3A918FBE4CA91AF332108070605040302012918171615141312113005", new StoredEvent(new SaidEvent("ann", "hé"), At, Id, null)),

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
+using ActorCluster.Users;
 
 namespace ActorCluster.Gateway.Tests;
 
@@ -69,6 +70,42 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
 
         Assert.Equal("ok", (string?)(await ida.AskAsync(1, """ "cmd":"join","direct":"Deleted" """))["op"]);
         Assert.Equal("UnknownUser", (string?)(await ida.AskAsync(2, """ "cmd":"say","direct":"Deleted","text":"hello?" """))["code"]);
+    }
+
+    [Fact]
+    public async Task The_id_of_a_deleted_partner_is_not_taken_for_a_user_with_a_similar_name()
+    {
+        var rooms = app.Get<IChatRooms>();
+        await rooms.JoinAsync(RoomName.Direct("Annika", "bertil"), "Annika");
+        await rooms.SayAsync(RoomName.Direct("Annika", "bertil"), "Annika", "to the deleted one");
+        await rooms.JoinAsync(RoomName.Direct("Annika", "Bertil"), "Annika");
+        await using var annika = await app.BrowserAsync(app.Token("Annika"));
+
+        var said = await annika.AskAsync(1, """ "cmd":"say","direct":"bertil","text":"hello?" """);
+        var history = await annika.AskAsync(2, """ "cmd":"history","direct":"bertil","after":0,"limit":5 """);
+
+        Assert.Equal("UnknownUser", (string?)said["code"]);
+        Assert.Contains("to the deleted one", history.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_user_who_signs_in_again_after_an_erasure_has_a_display_name_again()
+    {
+        var token = app.Token("Ulla", null, new Claim("name", "Ulla Berg"));
+        await (await app.BrowserAsync(token, node: 1)).DisposeAsync();
+        await using var vera = await app.BrowserAsync(app.Token("Vera"));
+        await app.Get<IChatRooms>().JoinAsync("ullas", "Ulla");
+
+        await app.Get<IUserData>().EraseAsync("Ulla", TestContext.Current.CancellationToken);
+        var erased = await vera.AskAsync(1, """ "cmd":"users","users":["Ulla"] """);
+        await using var again = await app.BrowserAsync(token, node: 1);
+
+        Assert.DoesNotContain("Ulla Berg", erased.ToJsonString(), StringComparison.Ordinal);
+        var id = 2;
+        await Eventually.IsAsync(
+            "her name is stored",
+            async () => $"{await vera.AskAsync(id++, """ "cmd":"users","users":["Ulla"] """)}".Contains("Ulla Berg"),
+            () => "it is not");
     }
 
     [Fact]

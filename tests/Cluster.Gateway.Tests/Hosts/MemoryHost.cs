@@ -128,6 +128,8 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
         remove => cluster.Lists.Changed -= value;
     }
 
+    public event Action<string>? UserErased { add { } remove { } }
+
     public event Action? WentBack
     {
         add => cluster.WentBack += value;

@@ -74,6 +74,8 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
 
     public override string Kind => "message";
 
+    public bool HasReactionOf(string user) => Reactions.Any(reaction => reaction.Users.Contains(user));
+
     public override int TextLength =>
         Text.Length + Type.Length + Data.Length + (Files.Count == 0 ? 0 : Files.Sum(file => file.Id.Length + file.Name.Length + file.Type.Length));
 

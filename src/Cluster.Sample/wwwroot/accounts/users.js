@@ -5,13 +5,14 @@ import { $, attempt, button, notice, sure } from '../page.js';
 import { element, isolated } from '../room/dom.js';
 import { byId, field, onUse } from '../shell/controls.js';
 import { whoIsHere } from '../shell/header.js';
-import { ask } from '../shell/server.js';
+import { addressOf, ask, send } from '../shell/server.js';
 
 /** @typedef {{name: string, displayName: string, admin: boolean, locked: boolean, hasPassword: boolean}} Account */
 
 /** 32 of them, none of which looks like another. */
 const LETTERS = 'abcdefghijkmnpqrstuvwxyz23456789';
 const PAUSE_MS = 200;
+const LOOK_EVERY_MS = 500;
 
 let me = '';
 let next = '';
@@ -51,11 +52,48 @@ function actionsOf({ name, admin, locked, hasPassword }) {
   return name === me ? [] : all.filter(action => action !== false);
 }
 
+/** @param {string} name */
+async function download(name) {
+  await send(addressOf('cluster/api/export', { of: name, check: 'true' }));
+  element('a', { href: addressOf('cluster/api/export', { of: name }), download: '' }).click();
+}
+
+/**
+ * Waits for the end: the name must not be freed before.
+ * @param {string} name
+ */
+async function erase(name) {
+  if (!await sure(t('Erase the messages, files and rights of {name} for good? Lock the account first.', { name }), t('Erase data'))) return;
+  await send(addressOf('cluster/api/erase'), { user: name });
+  let state;
+  do {
+    notice(t('The data of {name} is being erased.', { name }), 'done');
+    await new Promise(resolve => { setTimeout(resolve, LOOK_EVERY_MS); });
+    state = (await send(addressOf('cluster/api/erasures', { of: name }))).erasures[0]?.state;
+  } while (state === 'Running');
+  if (state === 'Done') notice(t('The data of {name} is erased.', { name }), 'done');
+}
+
+/**
+ * @param {string} name
+ * @param {(name: string) => Promise<void>} act
+ */
+async function withData(name, act) {
+  try {
+    await act(name);
+  } catch (error) {
+    if (Object(error).code !== 'UnknownUser') throw error;
+    notice(t('Nothing is stored of {name} but the account.', { name }));
+  }
+}
+
 /** @param {Account} account */
 function entryOf(account) {
   const { name, displayName, admin, locked } = account;
   const marks = [displayName, admin && t('Admin'), locked && t('locked')].filter(Boolean).join(' · ');
   const entry = element('li', {}, element('div', {}, isolated(name, { class: 'who' }), element('div', { class: 'note' }, isolated(marks))));
+  entry.append(button(t('Export data'), () => withData(name, download)));
+  if (name !== me) entry.append(button(t('Erase data'), () => withData(name, erase), 'danger'));
   entry.append(...actionsOf(account).map(({ route, label, question }) => button(label, async () => {
     if (!await sure(question, label)) return;
     const password = route === 'reset' ? newPassword() : undefined;

@@ -1,0 +1,44 @@
+using ActorCluster.Commands;
+using ActorCluster.Membership;
+using ActorCluster.Rooms;
+using Akka.Actor;
+
+namespace ActorCluster.UserData;
+
+/// <summary>Has every member drop what it remembers of an erased user's rows.</summary>
+internal sealed class NodeCaches(NodeState node, ActorSystem system)
+{
+    private const string ActorName = "actorcluster-erasure";
+    private static readonly TimeSpan s_answersWithin = TimeSpan.FromSeconds(5);
+
+    /// <summary>Lets this node answer. An order is the user's id.</summary>
+    public static void Serve(ActorSystem system, ChatHost host) => system.ActorOf(Props.Create(() => new Dropper(host)), ActorName);
+
+    /// <summary>Passes over members of a release that cannot do it. Their update empties their memory.</summary>
+    /// <exception cref="HostException">A member has not confirmed it.</exception>
+    public Task DropAsync(string user, CancellationToken stop) => Task.WhenAll(
+        node.Roster.In.Where(member => node.IsParticipant(member) && member.Has(EraseCodec.Capability))
+            .Select(member => AskAsync(member, user, stop)));
+
+    private async Task AskAsync(Life member, string user, CancellationToken stop)
+    {
+        try
+        {
+            await system.ActorSelection($"{member.Address}/user/{ActorName}").Ask<int>(user, s_answersWithin, stop).ConfigureAwait(false);
+        }
+        catch (AskTimeoutException)
+        {
+            throw new HostException(HostFailure.Timeout, $"Node {member.Name} does not answer.");
+        }
+    }
+
+    private sealed class Dropper(ChatHost host) : UntypedActor
+    {
+        protected override void OnReceive(object message)
+        {
+            if (message is not string user) return;
+            host.Erased(user);
+            Sender.Tell(1); // A number needs no serializer of ours.
+        }
+    }
+}

@@ -1,0 +1,141 @@
+using System.Data.Common;
+using System.Runtime.CompilerServices;
+using System.Text;
+using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
+using ActorCluster.Persistence;
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
+using Google.Protobuf;
+
+namespace ActorCluster.UserData;
+
+/// <summary>Finds where an id is stored, without waking a room.</summary>
+/// <remarks>Each call throws <see cref="DbException"/> if the database is unavailable.</remarks>
+internal sealed class UserTraces(StoreAddress store, StoreReader reader, string user)
+{
+    private const int SnapshotsAtOnce = 100;
+    private const int RowsAtOnce = 1_000;
+
+    private readonly string _journal = store.Table(JournalSchema.Journal);
+
+    /// <summary>Whether anything is stored of the id. It takes a read of the whole journal to say no.</summary>
+    public async Task<bool> AnyAsync(CancellationToken cancel)
+    {
+        string[] tables =
+        [
+            RoomSchema.Members, RoomSchema.DisplayNames, RoomSchema.Blocks, PresenceStore.Table, FileStore.Files,
+            ErasureTable.Requests, ErasureTable.Completions,
+        ];
+        var rows = tables.Select(table => $"EXISTS (SELECT 1 FROM {store.Table(table)} WHERE user_name = @user)");
+        var any = new StoreStatement($"SELECT 1 WHERE {string.Join(" OR ", rows)}", ("user", user));
+        if ((await reader.ReadAsync(any, _ => true).ConfigureAwait(false)).Count > 0) return true;
+        await foreach (var rooms in RoomsAsync(skipsMessages: false, cancel).ConfigureAwait(false))
+        {
+            if (rooms.Count > 0) return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>The keys of the rooms that name the id, a few at a time. A room may come more than once.</summary>
+    /// <remarks>The journal comes first, because the retention moves events from there into snapshots.</remarks>
+    public async IAsyncEnumerable<List<string>> RoomsAsync(bool skipsMessages, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        foreach (var source in new[] { InJournalAsync(skipsMessages, cancel), InSnapshotsAsync(cancel), ListedAsync(cancel) })
+        {
+            await foreach (var rooms in source.ConfigureAwait(false)) yield return rooms;
+        }
+    }
+
+    /// <summary>The keys of the rooms in the user's own list, a few at a time.</summary>
+    public async IAsyncEnumerable<List<string>> ListedAsync([EnumeratorCancellation] CancellationToken cancel)
+    {
+        var page = $"SELECT room FROM {store.Table(RoomSchema.Members)} WHERE user_name = @user AND room > @after ORDER BY room LIMIT {RowsAtOnce}";
+        for (var after = ""; ; cancel.ThrowIfCancellationRequested())
+        {
+            var ids = await reader.ReadAsync(new(page, ("user", user), ("after", after)), row => row.GetString(0)).ConfigureAwait(false);
+            if (ids.Count == 0) yield break;
+            yield return ids.ConvertAll(RoomJournal.RoomOf);
+            after = ids[^1];
+        }
+    }
+
+    /// <summary>The command that takes from the id only what it had in a room at a position of the journal.</summary>
+    /// <returns>Null if the room is younger, or if its events since then have begun to expire, so that nobody can tell.</returns>
+    public async Task<EraseCommand?> AsOfAsync(string room, long position)
+    {
+        var id = RoomJournal.IdOf(room);
+        var last = new StoreStatement(
+            $"SELECT coalesce(max(sequence_number), 0) FROM {_journal} WHERE persistence_id = @id AND ordering + 0 <= @position",
+            ("id", id), ("position", position));
+        if (await reader.ReadAsync(last, row => row.GetInt64(0)).ConfigureAwait(false) is not [> 0 and var upTo]) return null;
+
+        var kind = RoomKey.KindOf(room);
+        var later = new StoreStatement(
+            $"""
+            SELECT manifest, message FROM {_journal} WHERE persistence_id = @id AND sequence_number > @upTo
+            {(kind == RoomKind.Direct ? "" : $"AND manifest <> '{RoomWire.Message}' AND {store.Sql.HasBytes("message", "user")}")}
+            """,
+            ("id", id), ("upTo", upTo), ("user", Encoding.UTF8.GetBytes(user)));
+        return await reader.RunAsync(later, async rows =>
+        {
+            var kept = Gains.None;
+            while (await rows.ReadAsync().ConfigureAwait(false))
+            {
+                if (Readable(() => RoomWire.ReadEvent(rows.GetString(0), rows.GetFieldValue<byte[]>(1))) is { } stored)
+                    kept |= Erased.GainsBy(stored.Event, kind, user);
+            }
+
+            return new EraseCommand(user) { UpTo = upTo, Kept = kept };
+        }).ConfigureAwait(false);
+    }
+
+    /// <summary>Null for a damaged row, which stops its room and must not stop an erasure.</summary>
+    private static T? Readable<T>(Func<T> read)
+        where T : class
+    {
+        try
+        {
+            return read();
+        }
+        catch (InvalidProtocolBufferException)
+        {
+            return null;
+        }
+    }
+
+    private async IAsyncEnumerable<List<string>> InJournalAsync(bool skipsMessages, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var rows = new UserRows(store, reader, user) { AlsoAsTarget = true, SkipsMessages = skipsMessages };
+        for (var position = 0L; await rows.NextAsync(position).ConfigureAwait(false) is var (found, reached); position = reached)
+        {
+            cancel.ThrowIfCancellationRequested();
+            yield return found.ConvertAll(row => row.Room);
+        }
+    }
+
+    private async IAsyncEnumerable<List<string>> InSnapshotsAsync([EnumeratorCancellation] CancellationToken cancel)
+    {
+        var page = $"""
+            SELECT persistence_id, snapshot FROM {store.Table(JournalSchema.Snapshots)}
+            WHERE persistence_id > @after AND manifest = '{RoomWire.Snapshot}' AND {store.Sql.HasBytes("snapshot", "user")}
+            ORDER BY persistence_id LIMIT {SnapshotsAtOnce}
+            """;
+        for (var after = ""; ; cancel.ThrowIfCancellationRequested())
+        {
+            var rows = await reader.ReadAsync(
+                new(page, ("after", after), ("user", Encoding.UTF8.GetBytes(user))),
+                row => (Id: row.GetString(0), HasUser: HasUser(row.GetFieldValue<byte[]>(1)))).ConfigureAwait(false);
+            if (rows.Count == 0) yield break;
+            yield return [.. rows.Where(row => row.HasUser).Select(row => RoomJournal.RoomOf(row.Id))];
+            after = rows[^1].Id;
+        }
+    }
+
+    private bool HasUser(byte[] bytes) => Readable(() => RoomWire.ReadSnapshot(RoomWire.Snapshot, bytes)) is { Charter: var charter } snapshot
+        && (snapshot.CreatedBy == user || charter.LastOwner == user || snapshot.Members.Any(member => member.User == user)
+            || charter.Invited.Concat(charter.FormerGuests).Concat(charter.Blockers).Contains(user)
+            || (snapshot.State is ConferenceState conference && conference.People.Any(person => person.Name == user)));
+}

@@ -1,0 +1,225 @@
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+using ActorCluster.Admin;
+using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
+using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
+using ActorCluster.Presence;
+using ActorCluster.Storage;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Shared;
+using ActorCluster.Users;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.UserData;
+
+/// <summary>The user eve is erased, and somebody else gets her id.</summary>
+public sealed class ReusedIdTests(ITestOutputHelper output)
+{
+    private static readonly string s_cellar = RoomName.Private("cellar");
+    private static readonly string s_withBob = RoomName.Direct("eve", "bob");
+    private static readonly string s_withKim = RoomName.Direct("eve", "kim");
+
+    [Fact]
+    public Task The_next_owner_inherits_nothing() => EraseAndReuseAsync(store: null);
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public async Task The_next_owner_inherits_nothing_on_PostgreSQL()
+    {
+        using var server = new PostgresServer();
+        await EraseAndReuseAsync(server.ConnectionString);
+    }
+
+    [Fact]
+    public async Task No_node_gives_out_a_topic_an_emoji_or_a_seen_time_from_memory()
+    {
+        await using var net = new TestNet(output);
+        var nodes = await net.StartInOrderAsync("one", "two");
+        var rooms = nodes[1].Rooms;
+        await TestNet.AnswerAsync(() => rooms.CreateAsync("lobby", "eve"));
+        await rooms.JoinAsync("lobby", "bob");
+        var said = await rooms.SayAsync("lobby", "bob", "hello");
+        await using var open = rooms.ListenAsync("lobby", after: said.Seq - 1).GetAsyncEnumerator();
+        await open.MoveNextAsync();
+        await rooms.DoAsync("lobby", "eve", RoomAct.Topic, text: "secret topic");
+        await rooms.ReactAsync("lobby", "eve", said.Seq, "🤫");
+        await nodes[1].Get<IPresence>().SetAsync("eve", Availability.Invisible, ""); // Records a seen time.
+
+        await nodes[0].Get<IUserData>().EraseAsync("eve");
+
+        var stored = await rooms.HistoryAsync("lobby");
+        Assert.Equal(stored.Where(entry => entry.Seq > said.Seq), await HeardAsync(rooms, after: said.Seq, last: stored[^1].Seq));
+        Assert.Contains(stored, entry => entry is { Act: RoomAct.Topic, User: "", Text: "" });
+        Assert.Null((await nodes[1].Get<IPresence>().OfAsync(["eve"])).Single().LastSeen);
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public async Task An_erasure_waits_for_a_rolling_update_and_one_of_an_older_node_is_completed()
+    {
+        using var server = new PostgresServer();
+        await using var net = new TestNet(output)
+        {
+            With = akka => ClusterNode.Of(akka.WithConferences()).State.Capabilities.RemoveWhere(
+                capability => capability == "actorcluster:erased" && ClusterNode.Of(akka).State.Name == "old"),
+        };
+        var node = net.Start("new", server.ConnectionString);
+        await node.ServesWithAsync();
+        await WriteAsync(node);
+        var (rooms, data) = (node.Rooms, node.Get<IUserData>());
+        await rooms.JoinAsync("lobby", "max");
+        await rooms.SayAsync("lobby", "max", "secret");
+        var old = net.Start("old", server.ConnectionString);
+        await TestCluster.ServeAsync(node, old);
+
+        await node.Get<IOperator>().ActAsync("ann", "erase", new Asked(new Dictionary<string, string?> { ["user"] = "eve" }));
+        var erasing = data.EraseAsync("max");
+        await TestCluster.UntilAsync(
+            "both erasures wait", () => data.FindErasureAsync("max"), max => max?.Messages == 1 && HasWarning(node));
+        Assert.False(erasing.IsCompleted);
+
+        // That is all that 0.2.1 does, and then it says so.
+        await using var line = new StoreLine(node.Node.Store);
+        await line.TransactAsync(db => db.RunAsync($"UPDATE {node.Node.Store.Table("ac_erasure")} SET done = 1 WHERE user_name = 'eve'"));
+        Assert.False((await data.FindErasureAsync("eve"))!.IsDone);
+        await TestNet.AnswerAsync(() => rooms.JoinAsync("lobby", "eve"));
+        await TestNet.AnswerAsync(() => rooms.SayAsync(s_withBob, "eve", "a new salary"));
+        await TestNet.AnswerAsync(() => rooms.BlockAsync("eve", "lee"));
+        await old.StopAsync();
+        await erasing;
+        await TestCluster.UntilAsync("the other is completed", () => data.FindErasureAsync("eve"), eve => eve!.IsDone);
+
+        await AssertNoRightsAsync(node);
+        Assert.Equal(["lee"], await rooms.BlockedAsync("eve"));
+        Assert.Equal([s_withBob, "lobby"], (await rooms.RoomsOfAsync("eve")).Select(room => room.Room).Order(StringComparer.Ordinal));
+        Assert.Equal(0, (await rooms.RoomsOfAsync("eve")).Sum(room => room.Unread));
+        Assert.Equal(["a new salary"], await FoundAsync(rooms, "eve"));
+        await TestCluster.UntilAsync("the warning goes", () => !HasWarning(node));
+
+        static bool HasWarning(TestNode node) =>
+            node.Status.Findings.Any(finding => finding.Text.Contains("node old runs an older release", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    public async Task The_user_whom_the_released_build_has_erased_is_completed()
+    {
+        await using var net = new TestNet(output) { With = akka => akka.WithConferences() };
+        await using (var released = File.OpenRead(Path.Combine(AppContext.BaseDirectory, "releases", "e811d33", "sqlite.db.gz")))
+        await using (var file = File.Create(net.Store))
+            await new GZipStream(released, CompressionMode.Decompress).CopyToAsync(file);
+        var node = net.Start("node1");
+        await node.ServesWithAsync();
+        await using var line = new StoreLine(node.Node.Store);
+
+        await TestCluster.UntilAsync(
+            "zoe's erasure is complete",
+            () => line.ReadAsync(db => db.CountAsync("SELECT count(*) FROM ac_erased WHERE user_name = 'zoe' AND complete = 1")),
+            count => count == 1);
+
+        Assert.Equal((true, 2), await node.Get<IUserData>().FindErasureAsync("zoe") is { } zoe ? (zoe.IsDone, zoe.Messages) : default);
+        Assert.Empty(await ExportedAsync(node, "zoe"));
+    }
+
+    private async Task EraseAndReuseAsync(string? store)
+    {
+        await using var net = new TestNet(output) { With = akka => akka.WithConferences() };
+        var node = net.Start("one", store);
+        await node.ServesWithAsync();
+        await WriteAsync(node);
+        var (rooms, data) = (node.Rooms, node.Get<IUserData>());
+
+        await data.EraseAsync("eve");
+
+        Assert.Empty(await ExportedAsync(node, "eve"));
+        await AssertNoRightsAsync(node);
+        Assert.Empty(await rooms.BlockedAsync("eve"));
+        Assert.Empty(await rooms.RoomsOfAsync("eve"));
+        Assert.Empty(await FoundAsync(rooms, "eve"));
+        Assert.Equal(["your salary"], await FoundAsync(rooms, "bob"));
+
+        var file = await rooms.UploadAsync(s_withBob, "bob", "offer.txt", "offer"u8.ToArray());
+        await rooms.SendAsync(s_withBob, "bob", new ChatMessage("a new salary") { Files = [file] });
+        Assert.Equal([(s_withBob, 1L)], (await rooms.RoomsOfAsync("eve")).Select(room => (room.Room, room.Unread)));
+        Assert.Equal(["a new salary"], await FoundAsync(rooms, "eve"));
+        Assert.Equal(["a new salary"], (await rooms.FindMessagesAsync("eve", new() { Text = "salary", Room = s_withBob })).Messages.Select(TextOf));
+
+        await AssertUnknownAsync(node);
+        Assert.True((await data.EraseAsync("eve")).IsDone);
+        Assert.Equal(["a new salary", "your salary"], await FoundAsync(rooms, "bob"));
+    }
+
+    private static async Task AssertUnknownAsync(TestNode node)
+    {
+        var data = node.Get<IUserData>();
+        using var file = new MemoryStream();
+
+        Assert.Equal("Eve", (await Assert.ThrowsAsync<UnknownUserException>(() => data.EraseAsync("Eve"))).User);
+        await Assert.ThrowsAsync<UnknownUserException>(() => data.ExportAsync("salary", file));
+
+        Assert.Equal(0, file.Length);
+        Assert.Null(await data.FindErasureAsync("Eve"));
+        await TestCluster.UntilAsync(
+            "the audit log has the rejection",
+            async () => (await node.Get<IOperator>().ViewAsync("audit", Asked.Nothing))["audit"]!.AsArray(),
+            audit => audit.Any(entry => $"{entry!["what"]}: {entry["outcome"]}" == "erase user Eve: refused"));
+    }
+
+    private static async Task WriteAsync(TestNode node)
+    {
+        var (rooms, conferences) = (node.Rooms, node.Get<IConferences>());
+        await rooms.JoinAsync(s_withBob, "bob");
+        await rooms.SayAsync(s_withBob, "bob", "your salary");
+        await rooms.JoinAsync(s_withKim, "kim");
+        await rooms.SayAsync(s_withKim, "kim", "what is your salary?");
+        await rooms.BlockAsync("eve", "gus");
+        await rooms.CreateAsync(s_cellar, "eve");
+        await rooms.DoAsync(s_cellar, "eve", RoomAct.Invite, "gus");
+        await rooms.JoinAsync(s_cellar, "gus");
+        await rooms.DoAsync(s_cellar, "eve", RoomAct.Guest, "gus");
+        await conferences.ScheduleAsync("board", "eve", new() { HasLobby = true });
+        await conferences.DoAsync("board", "eve", ConferenceAct.Invite, "bob");
+
+        await conferences.ScheduleAsync("weekly", "bob", new() { HasLobby = true });
+        await conferences.DoAsync("weekly", "bob", ConferenceAct.Invite, "eve");
+    }
+
+    private static async Task AssertNoRightsAsync(TestNode node)
+    {
+        var conferences = node.Get<IConferences>();
+        Assert.Equal(RoomRefusal.None, (await conferences.DoAsync("board", "bob", ConferenceAct.Unlock)).Refusal);
+        Assert.Equal(RoomRefusal.Waiting, (await conferences.JoinAsync("board", "eve")).Refusal);
+        Assert.Equal(RoomRefusal.Waiting, (await conferences.JoinAsync("weekly", "eve")).Refusal);
+        Assert.Equal(RoomRefusal.NotInvited, (await node.Rooms.JoinAsync(s_cellar, "eve")).Refusal);
+        Assert.False(await node.Rooms.IsMemberAsync(s_withKim, "eve"));
+        await conferences.LeaveAsync("board", "eve");
+        await conferences.LeaveAsync("weekly", "eve");
+    }
+
+    private static async Task<List<RoomEntry>> HeardAsync(IChatRooms rooms, long after, long last)
+    {
+        List<RoomEntry> heard = [];
+        await foreach (var entry in rooms.ListenAsync("lobby", after))
+        {
+            heard.Add(entry);
+            if (entry.Seq == last) break;
+        }
+
+        return heard;
+    }
+
+    private static string TextOf(FoundMessage found) => found.Entry.Text;
+
+    private static async Task<IEnumerable<string>> FoundAsync(IChatRooms rooms, string user) =>
+        (await rooms.SearchAsync(user, "salary")).Select(TextOf);
+
+    private static async Task<JsonArray> ExportedAsync(TestNode node, string user)
+    {
+        using var file = new MemoryStream();
+        await node.Get<IUserData>().ExportAsync(user, file);
+        using var zip = new ZipArchive(file);
+        return (await JsonNode.ParseAsync(zip.GetEntry("messages.json")!.Open()))!.AsArray();
+    }
+}
