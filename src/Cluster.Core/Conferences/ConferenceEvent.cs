@@ -11,7 +11,8 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
     {
         public override string Kind => "scheduled";
 
-        public override EventFacts Describe() => new(RoomEntryKind.Did) { OwnFields = json => ConferenceJson.WritePlan(json, Plan) };
+        public override EventFacts Describe() =>
+            new(RoomEntryKind.Did) { OwnFields = json => ConferenceJson.WritePlan(json, Plan) };
     }
 
     /// <summary>The user waits to be let in.</summary>
@@ -32,7 +33,8 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
 
         public override int TextLength => Media.Node.Length + Media.Reason.Length;
 
-        public override EventFacts Describe() => new(RoomEntryKind.Did) { OwnFields = json => ConferenceJson.WritePlace(json, Media) };
+        public override EventFacts Describe() =>
+            new(RoomEntryKind.Did) { OwnFields = json => ConferenceJson.WritePlace(json, Media) };
     }
 
     /// <summary>The user did something.</summary>

@@ -92,7 +92,8 @@ internal static partial class WebhookBody
     /// </summary>
     private static string Unescaped(Match escape) =>
         escape.Groups[1] is { Success: true } hex
-        && int.Parse(hex.ValueSpan, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture) is >= 0xA0 and not (0x2028 or 0x2029) and var code
+        && int.Parse(hex.ValueSpan, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)
+            is >= 0xA0 and not (0x2028 or 0x2029) and var code
             ? ((char)code).ToString()
             : escape.Value;
 

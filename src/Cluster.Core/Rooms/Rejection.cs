@@ -25,8 +25,11 @@ internal sealed record Rejection(string Code, string Message)
         ?? (ChatNames.IsLine(text) ? null : Invalid(parameter, $"The {parameter} has a control character; give one without."));
 
     /// <summary>For the position of a page: PostgreSQL takes no U+0000 in a text.</summary>
-    public static Rejection? UnlessCursor(string cursor, string parameter) => UnlessText(cursor, parameter)
-        ?? (cursor.Contains('\0', StringComparison.Ordinal) ? Invalid(parameter, $"{parameter} has U+0000; give what the last page ended with.") : null);
+    public static Rejection? UnlessCursor(string cursor, string parameter) =>
+        UnlessText(cursor, parameter) is { } invalid ? invalid
+        : cursor.Contains('\0', StringComparison.Ordinal)
+            ? Invalid(parameter, $"{parameter} has U+0000; give what the last page ended with.")
+        : null;
 
     /// <summary>For a message. The room decides how long it may be.</summary>
     public static Rejection? UnlessText(string text, string parameter)

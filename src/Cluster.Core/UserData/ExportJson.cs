@@ -8,7 +8,8 @@ namespace ActorCluster.UserData;
 internal static class ExportJson
 {
     /// <summary>Where a file lies in the export. The name must be legal on every system.</summary>
-    public static string PathOf(RoomFile file) => $"files/{file.Id}/{string.Concat(file.Name.Select(c => "<>:\"|?*".Contains(c) ? '_' : c))}";
+    public static string PathOf(RoomFile file) =>
+        $"files/{file.Id}/{string.Concat(file.Name.Select(c => "<>:\"|?*".Contains(c) ? '_' : c))}";
 
     public static void WriteRoom(Utf8JsonWriter json, string room, string user)
     {

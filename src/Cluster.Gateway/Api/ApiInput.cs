@@ -91,7 +91,9 @@ internal sealed class ApiInput(HttpRequest request)
     }
 
     private static long Milliseconds(string name, long number) =>
-        Mistakes.OfTime(name, number) is { } why ? throw ApiProblem.Invalid($"{why} A time like 2027-01-31T09:00:00Z works too.") : number;
+        Mistakes.OfTime(name, number) is { } why
+            ? throw ApiProblem.Invalid($"{why} A time like 2027-01-31T09:00:00Z works too.")
+            : number;
 
     /// <summary>A zone's plus sign that was not escaped arrives as a space.</summary>
     private static string Plus(string time) => time.Contains('T', StringComparison.Ordinal) ? time.Replace(' ', '+') : time;

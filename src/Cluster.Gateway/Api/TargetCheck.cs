@@ -22,7 +22,8 @@ internal sealed class TargetCheck(string[] parameters, bool hasRoom)
         var operation = description.GetProperty("paths").GetProperty(pattern).GetProperty(method.ToLowerInvariant());
         var shared = description.GetProperty("components").GetProperty("parameters");
         JsonElement[] listed = operation.TryGetProperty("parameters", out var list) ? [.. list.EnumerateArray()] : [];
-        var names = listed.Select(one => one.TryGetProperty("$ref", out var link) ? shared.GetProperty(link.GetString()!.Split('/')[^1]) : one)
+        var names = listed
+            .Select(one => one.TryGetProperty("$ref", out var link) ? shared.GetProperty(link.GetString()!.Split('/')[^1]) : one)
             .Where(one => one.GetProperty("in").ValueEquals("query"))
             .Select(one => one.GetProperty("name").GetString()!);
         return new([.. names], pattern.Contains("{kind}", StringComparison.Ordinal));

@@ -167,7 +167,8 @@ internal abstract record ClientFrame
         foreach (var field in root.EnumerateObject())
         {
             var name = JsonMarshal.GetRawUtf8PropertyName(field);
-            if (name.SequenceEqual("op"u8) || name.SequenceEqual("id"u8) || name.SequenceEqual("cmd"u8) || name.SequenceEqual("prev"u8)) continue;
+            if (name.SequenceEqual("op"u8) || name.SequenceEqual("id"u8) || name.SequenceEqual("cmd"u8) || name.SequenceEqual("prev"u8))
+                continue;
             if (field.Value.ValueKind != JsonValueKind.String) return false;
             var isAddress = name.SequenceEqual("room"u8) || name.SequenceEqual("direct"u8) || name.SequenceEqual("private"u8);
             if (name.SequenceEqual("text"u8)) texts++;

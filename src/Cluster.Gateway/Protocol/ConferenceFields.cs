@@ -19,7 +19,8 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
         why = "";
         if (!TryMedia(root, command == "schedule" ? MediaKinds.All : MediaKinds.None, out var media)) why = "media is a list of audio, camera and screen.";
         else if (command is "schedule" or "reschedule") return Schedule(root, media, out why);
-        else if (!TryText(root, "act", out var name) || EnumNames.Find<ConferenceAct>(name) is not { } act) why = $"act is one of {s_acts}.";
+        else if (!TryText(root, "act", out var name) || EnumNames.Find<ConferenceAct>(name) is not { } act)
+            why = $"act is one of {s_acts}.";
         else if (!TryText(root, "whom", out var whom)) why = "whom is no text.";
         else if (whom.Length > 0 && !GatewayLimits.IsName(whom)) why = $"whom has 1 to {GatewayLimits.RoomNameCharacters} characters and no control characters.";
         else return new ConferenceFields(null, act, whom, media);

@@ -70,7 +70,8 @@ internal sealed class FieldCheck
         {
             var name = field.Name;
             var isRead = own.Contains(name) || Addresses.Contains(name);
-            if (isRead && _given.TryGetValue(name, out var earlier) && earlier.GetRawText() != field.Value.GetRawText()) _repeated = name;
+            if (isRead && _given.TryGetValue(name, out var earlier) && earlier.GetRawText() != field.Value.GetRawText())
+                _repeated = name;
             _given[name] = field.Value;
         }
     }
@@ -119,7 +120,8 @@ internal sealed class FieldCheck
     {
         ("text", not (JsonValueKind.String or JsonValueKind.Null)) => "text is no text.",
         ("off" or "invited", not JsonValueKind.True) when IsSet(name) => $"{name} is true or false.",
-        ("since" or "until" or "starts", JsonValueKind.Number) when _given[name].TryGetInt64(out var number) => Mistakes.OfTime(name, number),
+        ("since" or "until" or "starts", JsonValueKind.Number) when _given[name].TryGetInt64(out var number) =>
+            Mistakes.OfTime(name, number),
         _ => null,
     };
 

@@ -31,7 +31,8 @@ internal static class Mistakes
     {
         if (given.Length > QuotedMax) return false;
         var plain = string.Concat(given.Where(c => c is not ('_' or '-' or ' '))).ToLowerInvariant();
-        return s_synonyms.GetValueOrDefault(plain) == field || (!s_words.Contains(plain) && IsOneEditFrom(plain, field.ToLowerInvariant()));
+        return s_synonyms.GetValueOrDefault(plain) == field
+            || (!s_words.Contains(plain) && IsOneEditFrom(plain, field.ToLowerInvariant()));
     }
 
     /// <summary>Whether a value says more than its absence. Some clients always send all fields, with their types' defaults.</summary>
@@ -49,7 +50,8 @@ internal static class Mistakes
         ? $"{name} is {number}, which does not look like milliseconds since 1970; those have 13 digits."
         : null;
 
-    public static string Quoted(string text) => $"'{string.Concat(text.EnumerateRunes().Take(QuotedMax))}{(text.Length > QuotedMax ? "…" : "")}'";
+    public static string Quoted(string text) =>
+        $"'{string.Concat(text.EnumerateRunes().Take(QuotedMax))}{(text.Length > QuotedMax ? "…" : "")}'";
 
     /// <summary>They are equal, or one letter is added, missing, wrong or swapped with the next.</summary>
     private static bool IsOneEditFrom(ReadOnlySpan<char> one, ReadOnlySpan<char> other)

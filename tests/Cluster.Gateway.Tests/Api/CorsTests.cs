@@ -26,7 +26,8 @@ public sealed class CorsTests
         var host = new MemoryHost("node1", new MemoryCluster()) { Origins = [Origin] };
         await using var app = Build(host);
         await app.StartAsync();
-        using var http = new HttpClient { BaseAddress = new Uri($"{app.Urls.Single()}/api/chat/"), DefaultRequestHeaders = { { "Origin", Origin } } };
+        using var http =
+            new HttpClient { BaseAddress = new Uri($"{app.Urls.Single()}/api/chat/"), DefaultRequestHeaders = { { "Origin", Origin } } };
         using var asking = new HttpRequestMessage(HttpMethod.Options, "rooms/lobby/members/me")
         {
             Headers = { { "Access-Control-Request-Method", "PUT" }, { "Access-Control-Request-Headers", "authorization,idempotency-key" } },
@@ -54,7 +55,8 @@ public sealed class CorsTests
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
-        builder.Services.AddSingleton<IChatHost>(host).AddSingleton<IGatewayNode>(host).AddSingleton<ClusterGateway>().AddSingleton<ApiLimits>();
+        builder.Services.AddSingleton<IChatHost>(host).AddSingleton<IGatewayNode>(host);
+        builder.Services.AddSingleton<ClusterGateway>().AddSingleton<ApiLimits>();
         builder.Services.AddAuthorization().AddAuthentication().AddBearerToken();
         builder.Services.AddDataProtection().UseEphemeralDataProtectionProvider();
         builder.Services.AddCors(cors => cors.AddPolicy("pages", policy => policy

@@ -135,7 +135,8 @@ public sealed class MistakenRequestTests(TokenApp app) : IAsyncLifetime
     /// <summary>Sends the path as it is written, which <see cref="Uri"/> does not by default.</summary>
     private static async Task<JsonNode> SendAsync(HttpClient http, string route, string? body = null)
     {
-        var url = new Uri($"{http.BaseAddress}{route.Split(' ')[1]}", new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true });
+        var asWritten = new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true };
+        var url = new Uri($"{http.BaseAddress}{route.Split(' ')[1]}", asWritten);
         using var request = new HttpRequestMessage(new HttpMethod(route.Split(' ')[0]), url);
         if (body is not null) request.Content = new StringContent(Json(body), Encoding.UTF8, "application/json");
         using var response = await http.SendAsync(request);

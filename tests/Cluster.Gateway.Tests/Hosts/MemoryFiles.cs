@@ -35,7 +35,8 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
 
     public Task<byte[]?> ReadAsync(string id, int piece) => Do(() => _files.TryGetValue(id, out var found) ? found.Pieces[piece] : null);
 
-    public Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids) => Do(() => Waiting(room, user, ids));
+    public Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids) =>
+        Do(() => Waiting(room, user, ids));
 
     /// <summary>What a room's owner looks up before it decides.</summary>
     public IReadOnlyList<RoomFile> Waiting(string room, string user, IReadOnlyList<string> ids) =>

@@ -80,7 +80,8 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         var (type, unreadable) = command is EditCommand edit ? await TypeOfAsync(room, edit.Of, context).ConfigureAwait(false) : Result.Of(message.Type);
         if (unreadable is not null) return unreadable;
         var sent = message with { Principal = context.Caller.Principal, Type = type };
-        if (command is SayCommand { Files.Count: > 0 } say) sent = sent with { Attachments = await AttachmentsAsync(room, say).ConfigureAwait(false) };
+        if (command is SayCommand { Files.Count: > 0 } say)
+            sent = sent with { Attachments = await AttachmentsAsync(room, say).ConfigureAwait(false) };
         try
         {
             var (passed, rejection) = await _calls.RunAsync((scope, cancel) => RunAsync(scope, sent, cancel)).ConfigureAwait(false);

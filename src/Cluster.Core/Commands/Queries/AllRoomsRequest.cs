@@ -10,7 +10,8 @@ internal sealed record AllRoomsRequest(string After, long Limit) : Request<Direc
 {
     public override bool FavoursAdmins => true;
 
-    public override Rejection? Validate(Caller caller) => Rejection.UnlessCursor(After, "after") ?? Rejections.UnlessLimit(Limit, 500, "A list of rooms");
+    public override Rejection? Validate(Caller caller) =>
+        Rejection.UnlessCursor(After, "after") ?? Rejections.UnlessLimit(Limit, 500, "A list of rooms");
 
     public override async Task<Result<DirectoryPage>> HandleAsync(RequestContext context)
     {

@@ -34,7 +34,8 @@ internal sealed record ReactedEvent(string User, long Of, string Emoji, bool IsO
         return message with { Reactions = [.. message.Reactions.Select(r => r == before ? after : r).Where(r => r.Users.Count > 0)] };
     }
 
-    public override EventFacts Describe() => new(RoomEntryKind.Reacted) { Of = Of, Text = Emoji.Length > 0 ? Emoji : null, IsOff = IsOff };
+    public override EventFacts Describe() =>
+        new(RoomEntryKind.Reacted) { Of = Of, Text = Emoji.Length > 0 ? Emoji : null, IsOff = IsOff };
 }
 
 /// <summary>An emoji under a message, with the users who added it, the earliest first.</summary>
