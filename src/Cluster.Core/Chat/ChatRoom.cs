@@ -193,7 +193,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private IEnumerable<RoomEvent> EraseMember(EraseCommand erase)
     {
         var user = erase.User;
-        if (erase.Keeps(Gains.Membership)) yield break;
+        if (erase.KeepsMembership(JoinedSeq(user))) yield break;
         var leave = erase.Keeps(Gains.Invitation) ? default : Leave(user);
         if (leave.Event is { } left) yield return left;
         foreach (var later in leave.Then ?? []) yield return later;

@@ -253,7 +253,7 @@ internal sealed class Conference : IRoomRules
     {
         var user = erase.User;
         var person = Of(user);
-        var stays = erase.Keeps(Gains.Membership | Gains.Invitation | Gains.Host);
+        var stays = erase.KeepsMembership(JoinedSeq(user)) || erase.Keeps(Gains.Invitation | Gains.Host);
         if (!stays && person.Standing is PersonStanding.Here or PersonStanding.Waiting) yield return new LeftEvent(user);
         if (person.IsHost && !erase.Keeps(Gains.Host))
         {

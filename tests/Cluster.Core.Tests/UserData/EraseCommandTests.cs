@@ -23,6 +23,8 @@ public sealed class EraseCommandTests
     [InlineData(Private, "create eve; invite eve bob; join bob; guest eve bob; leave eve; complete 6 None; join eve", "NotInvited")]
     [InlineData(Private, "create bob; invite bob eve; complete 1 Invitation; join eve", "joined eve")]
     [InlineData("", "create bob; join eve; complete 1 Membership; say eve", "message eve")]
+    [InlineData("", "create bob; join eve; complete 1 None; say eve", "message eve")]
+    [InlineData(Board, "join bob; join eve; complete 1 None; say eve", "message eve")]
     [InlineData(Direct, "join bob; block eve; erase", "blocked eve, erased eve")]
     [InlineData(Direct, "join bob; block eve; erase; say bob", "message bob")]
     [InlineData(Direct, "join bob; block bob; erase; say eve", "Blocked")]

@@ -32,6 +32,9 @@ internal sealed record EraseCommand(string User) : RoomCommand(User)
     public override uint Mark => MarkOf("erase", number: UpTo);
 
     public bool Keeps(Gains any) => (Kept & any) != 0;
+
+    /// <summary>Whether a membership is the next owner's. It may have begun after <see cref="Kept"/> was read from the journal.</summary>
+    public bool KeepsMembership(long since) => Keeps(Gains.Membership) || (UpTo > 0 && since > UpTo);
 }
 
 /// <summary>The user was erased, and the room has dropped the rights that would outlive a leave.</summary>
