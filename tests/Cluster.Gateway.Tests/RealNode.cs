@@ -23,7 +23,8 @@ internal sealed class RealNode : IAsyncDisposable
     public Uri Url => new(_app.Urls.Single());
 
     public static async Task<RealNode> StartAsync(
-        TempFolder folder, string name = "node1", Uri? url = null, Action<IServiceCollection>? after = null, TimeProvider? clock = null)
+        TempFolder folder, string name = "node1", Uri? url = null, Action<IServiceCollection>? after = null, TimeProvider? clock = null,
+        Action<WebApplication>? map = null)
     {
         var builder = WebApplication.CreateSlimBuilder();
         var (clients, store) = (url?.GetLeftPart(UriPartial.Authority) ?? $"http://127.0.0.1:{TestPorts.Next()}", folder.At("cluster.db"));
@@ -45,6 +46,7 @@ internal sealed class RealNode : IAsyncDisposable
         app.UseWebSockets();
         app.UseAuthentication();
         app.MapClusterGateway("/ws");
+        map?.Invoke(app);
         await app.StartAsync();
         var node = new RealNode(app, store);
         await Eventually.IsAsync("the node is ready", () => node.Get<IGatewayNode>().Readiness.IsReady, () => $"{node.Get<IGatewayNode>().Readiness}");
@@ -68,7 +70,8 @@ internal sealed class RealNode : IAsyncDisposable
     {
         protected override Task<AuthenticateResult> HandleAuthenticateAsync()
         {
-            if ($"{Request.Query["user"]}".Split('/') is not [{ Length: > 0 } name, .. var rest]) return Task.FromResult(AuthenticateResult.NoResult());
+            var given = $"{Request.Headers.Authorization}".Split(' ') is ["Bearer", var token] ? token : $"{Request.Query["user"]}";
+            if (given.Split('/') is not [{ Length: > 0 } name, .. var rest]) return Task.FromResult(AuthenticateResult.NoResult());
             var user = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, name), new("sid", rest.FirstOrDefault("first"))], "query"));
             var lasts = rest is [_, var seconds] && int.TryParse(seconds, out var count) ? TimeSpan.FromSeconds(count) : (TimeSpan?)null;
             return Task.FromResult(AuthenticateResult.Success(new(user, new AuthenticationProperties { ExpiresUtc = DateTimeOffset.UtcNow + lasts }, "query")));

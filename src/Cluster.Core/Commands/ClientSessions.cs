@@ -13,46 +13,64 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
     private static readonly TimeSpan AskAgainAfter = TimeSpan.FromSeconds(1);
 
     /// <summary>Lets a node answer. An order is a text: the user, and after a line end the session, if it is one.</summary>
-    public static void Serve(ActorSystem system, NodeState node, ImmutableArray<IChatFront> fronts) =>
-        system.ActorOf(Props.Create(() => new Closer(fronts)), ActorNameOn(node));
+    public static void Serve(ActorSystem system, NodeState node, ImmutableArray<IChatFront> fronts)
+    {
+        system.ActorOf(Props.Create(() => new Closer(fronts)), CloserOn(node));
+        system.ActorOf(Props.Create(() => new Rechecker(fronts)), RecheckerOn(node));
+    }
 
-    public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) => OrderAsync(ChatNames.User(user), cancel);
+    public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) =>
+        OrderAsync(CloserOn(node), ChatNames.User(user), cancel);
 
     public Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default)
     {
         ArgumentException.ThrowIfNullOrEmpty(session);
-        return OrderAsync($"{ChatNames.User(user)}\n{session}", cancel);
+        return OrderAsync(CloserOn(node), $"{ChatNames.User(user)}\n{session}", cancel);
     }
 
-    /// <summary>In the application's own cluster the short name may be taken.</summary>
-    private static string ActorNameOn(NodeState node) => node.OwnsCluster ? "sessions" : "actorcluster-sessions";
+    public Task<DisconnectResult> RecheckUserAsync(string user, CancellationToken cancel = default) =>
+        OrderAsync(RecheckerOn(node), ChatNames.User(user), cancel);
 
-    private async Task<DisconnectResult> OrderAsync(string order, CancellationToken cancel)
+    /// <summary>In the application's own cluster the short name may be taken.</summary>
+    private static string CloserOn(NodeState node) => node.OwnsCluster ? "sessions" : "actorcluster-sessions";
+
+    /// <summary>An actor of its own, which 0.2.1 lacks: its closer would take any text for a disconnect, and confirm it.</summary>
+    private static string RecheckerOn(NodeState node) => $"{CloserOn(node)}-recheck";
+
+    private async Task<DisconnectResult> OrderAsync(string actor, string order, CancellationToken cancel)
     {
         if (node.Life is not { Joined.IsCompleted: true } life) return new DisconnectResult(0, [node.Name]);
         await life.LookAsync().WaitAsync(cancel).ConfigureAwait(false); // A member may have joined since the last look.
         var members = life.Roster.In.Where(node.IsParticipant).ToList();
-        var closed = await Task.WhenAll(members.Select(member => AskAsync(life, member, order, cancel))).ConfigureAwait(false);
+        var closed = await Task.WhenAll(members.Select(member => AskAsync(life, member, actor, order, cancel))).ConfigureAwait(false);
         return new DisconnectResult(closed.Sum() ?? 0, [.. members.Where((_, i) => closed[i] is null).Select(member => member.Name)]);
     }
 
-    /// <returns>How many connections the member has closed; null without its answer.</returns>
-    private async Task<int?> AskAsync(NodeLife life, Life member, string order, CancellationToken cancel)
+    /// <returns>What the member has counted; null without its answer.</returns>
+    private async Task<int?> AskAsync(NodeLife life, Life member, string actor, string order, CancellationToken cancel)
     {
-        for (var since = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(since) < askTimeout;)
+        // The order or its answer may be lost. Earlier asks stay open, because a slow policy makes the answer late.
+        List<Task<int>> asked = [];
+        for (var since = Stopwatch.GetTimestamp(); askTimeout - Stopwatch.GetElapsedTime(since) is { Ticks: > 0 } left;)
         {
             if (life.Roster.Find(member.Id) is not { State: LifeState.In }) return 0; // A node that is downed closes all its connections.
-            try
-            {
-                return await node.System!.ActorSelection($"{member.Address}/user/{ActorNameOn(node)}").Ask<int>(order, AskAgainAfter, cancel).ConfigureAwait(false);
-            }
-            catch (AskTimeoutException)
-            {
-                // The order or its answer was lost, or the member runs a release without this service.
-            }
+            asked.Add(node.System!.ActorSelection($"{member.Address}/user/{actor}").Ask<int>(order, left, cancel));
+            await ((Task)Task.WhenAny(asked).WaitAsync(AskAgainAfter, cancel)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            cancel.ThrowIfCancellationRequested();
+            if (asked.Find(answer => answer.IsCompletedSuccessfully) is { } answered) return await answered.ConfigureAwait(false);
+            if (asked.Exists(answer => answer.IsCompleted)) break;
         }
 
         return null;
+    }
+
+    private sealed class Rechecker(ImmutableArray<IChatFront> fronts) : UntypedActor
+    {
+        protected override void OnReceive(object message)
+        {
+            if (message is string user)
+                _ = Task.WhenAll(fronts.Select(front => front.RecheckAsync(user))).PipeTo(Sender, Self, success: ended => ended.Sum());
+        }
     }
 
     private sealed class Closer(ImmutableArray<IChatFront> fronts) : UntypedActor

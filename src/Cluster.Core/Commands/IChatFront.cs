@@ -8,4 +8,7 @@ internal interface IChatFront
 
     /// <summary>Closes a user's connections, or those of one session, and returns how many there were.</summary>
     int Disconnect(string user, string? session);
+
+    /// <summary>Asks the policy again about a user's subscriptions, and returns how many have ended.</summary>
+    Task<int> RecheckAsync(string user);
 }

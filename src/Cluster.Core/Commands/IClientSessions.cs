@@ -18,9 +18,22 @@ public interface IClientSessions
     /// <param name="session">The value of the principal's claim <c>sid</c>, or <see cref="System.Security.Claims.ClaimTypes.Sid"/>.</param>
     /// <param name="cancel">Stops the wait; connections may still be closed.</param>
     Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default);
+
+    /// <summary>
+    /// Asks the application's policy again, on all nodes, whether a user may read each room that they subscribe to. Call it after you
+    /// have taken a permission away. Returns when every member has confirmed it, or after <c>Cluster:Limits:AskTimeout</c>.
+    /// </summary>
+    /// <remarks>
+    /// A subscription that is rejected, or for which the policy fails, ends with <c>left</c>. The user stays a member of a chat room,
+    /// but leaves a conference. The result counts the subscriptions that ended, and lists members that run 0.2.1 as unreached.
+    /// </remarks>
+    /// <param name="user">The user's id.</param>
+    /// <param name="cancel">Stops the wait; subscriptions may still end.</param>
+    Task<DisconnectResult> RecheckUserAsync(string user, CancellationToken cancel = default) =>
+        throw new NotSupportedException($"{GetType().Name} does not implement {nameof(RecheckUserAsync)}.");
 }
 
-/// <summary>The result of a disconnect.</summary>
-/// <param name="Connections">How many were closed.</param>
+/// <summary>The result of a disconnect or a recheck.</summary>
+/// <param name="Connections">How many were closed; for a recheck, how many subscriptions were ended.</param>
 /// <param name="Unreached">Members that did not confirm it, and may still have such connections. Calling again is harmless.</param>
 public sealed record DisconnectResult(int Connections, IReadOnlyList<string> Unreached);

@@ -51,7 +51,8 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         switch (message)
         {
             case Look:
-                foreach (var user in _attendance.Lost(_conference.Attended, Now)) Act(new ConferenceCommand.Lose(user));
+                var attended = _conference.Attended.Union(_attendance.StillConnected(_conference.JoinedSeq));
+                foreach (var user in _attendance.Lost(attended, Now)) Act(new ConferenceCommand.Lose(user));
                 SeeToMedia();
                 return;
             case MediaLeaves leaves:
@@ -69,10 +70,12 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 Take(chosen);
                 return;
             case RoomListen listen:
-                foreach (var user in listen.Attending) _attendance.Heard(user, Now);
+                foreach (var user in listen.Attending.Concat(listen.Watching)) _attendance.Heard(user, Now);
+                foreach (var user in listen.Attending) _attendance.Connected(user, _conference.JoinedSeq(user));
                 break;
             case RoomCall call:
                 _attendance.Heard(call.Command.User, Now);
+                if (call.Command is JoinCommand { IsAttended: true } join) _attendance.Connected(join.User, _conference.JoinedSeq(join.User));
                 if (_conference.Members == 0) _cameBy = (sender.Path.Address.HasLocalScope ? Cluster.Get(Context.System).SelfAddress : sender.Path.Address).ToString();
                 break;
         }

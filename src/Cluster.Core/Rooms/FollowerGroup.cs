@@ -17,8 +17,7 @@ internal sealed class FollowerGroup(RoomRelay room) : IThreadPoolWorkItem
 
     public bool IsSingle => _followers.Length == 1;
 
-    /// <summary>Whose connections they are.</summary>
-    public IEnumerable<string> Users => _followers.Select(follower => follower.User).OfType<string>();
+    public IEnumerable<IRoomFollower> Followers => _followers;
 
     public void Add(IRoomFollower follower) => _followers = [.. _followers, follower];
 

@@ -6,8 +6,11 @@ internal interface IRoomFollower
     /// <summary>Whose connection it is; null for a program.</summary>
     string? User => null;
 
+    /// <summary>It keeps its user in a conference while it lasts, but their stay does not come to depend on it.</summary>
+    bool OnlyWatches => false;
+
     /// <summary>The room has news, or its stream became readable. Called under no lock of the room; other followers wait behind it.</summary>
-    void RoomChanged(RoomRelay room);
+    void RoomChanged(RoomRelay relay);
 
     /// <summary>A member writes something.</summary>
     void Typing(string user)

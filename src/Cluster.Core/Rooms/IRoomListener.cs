@@ -6,6 +6,9 @@ internal interface IRoomListener
     /// <summary>Users of a conference whom it listens for.</summary>
     IReadOnlyCollection<string> Attending => [];
 
+    /// <summary>The same, for followers that <see cref="IRoomFollower.OnlyWatches"/> describes.</summary>
+    IReadOnlyCollection<string> Watching => [];
+
     /// <summary>The answer to <see cref="IRoomHost.Follow"/>, of committed state.</summary>
     void Following(long head, int members);
 

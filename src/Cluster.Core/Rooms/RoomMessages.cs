@@ -40,6 +40,9 @@ internal sealed record RoomListen(string Room, bool Stop = false) : IRoomMessage
 {
     /// <summary>Users of a conference whose connections the sender holds.</summary>
     public IReadOnlyCollection<string> Attending { get; init; } = [];
+
+    /// <summary>Users of a conference for whom the sender holds an event stream of the HTTP API.</summary>
+    public IReadOnlyCollection<string> Watching { get; init; } = [];
 }
 
 /// <summary>A member writes something; told to those who follow the room, and forgotten.</summary>

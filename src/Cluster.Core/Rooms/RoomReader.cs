@@ -16,7 +16,7 @@ internal sealed class RoomReader : IRoomFollower, IDisposable
     /// <summary>The time of the last item that it has read; 0 for none.</summary>
     public long At { get; private set; }
 
-    public void RoomChanged(RoomRelay room)
+    public void RoomChanged(RoomRelay relay)
     {
         try { _news.Release(); }
         catch (SemaphoreFullException) { } // He will look anyway.

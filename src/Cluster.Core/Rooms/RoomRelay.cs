@@ -28,7 +28,10 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
     public string Name { get; } = name;
 
     /// <inheritdoc />
-    public IReadOnlyCollection<string> Attending => ConferenceKey.Is(Name) ? _groupsCopy.SelectMany(group => group.Users).ToHashSet(StringComparer.Ordinal) : [];
+    public IReadOnlyCollection<string> Attending => UsersOf(onlyWatching: false);
+
+    /// <inheritdoc />
+    public IReadOnlyCollection<string> Watching => UsersOf(onlyWatching: true);
 
     /// <summary>Sequence of the newest item here. Followers are told after it has grown.</summary>
     public long Newest => Volatile.Read(ref _newest);
@@ -179,6 +182,11 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
 
     /// <summary>A message that committed just before its owner died must not wait for the next one.</summary>
     void IRoomListener.OwnerGone() => Subscribe();
+
+    private string[] UsersOf(bool onlyWatching) => ConferenceKey.Is(Name)
+        ? [.. _groupsCopy.SelectMany(group => group.Followers).Where(follower => follower.OnlyWatches == onlyWatching)
+            .Select(follower => follower.User).OfType<string>().Distinct()]
+        : [];
 
     private void Subscribe()
     {

@@ -46,7 +46,7 @@ internal sealed class RoomSubscriptions(RoomRoutes routes, TimeSpan passivateAft
             }
             (followed.AskedAtMs, followed.IsAnswered) = (nowMs, false);
         }
-        if (routes.TrySend(new RoomListen(room) { Attending = listener.Attending }, nowMs)) return;
+        if (routes.TrySend(new RoomListen(room) { Attending = listener.Attending, Watching = listener.Watching }, nowMs)) return;
         lock (_lock) Enqueue(followed);
     }
 

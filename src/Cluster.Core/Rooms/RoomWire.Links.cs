@@ -70,9 +70,10 @@ internal static partial class RoomWire
 
     private static RoomQuestion From(Wire.RoomQuestion wire) => new(wire.Room, wire.Number, wire.User, wire.WithState);
 
-    private static Wire.RoomListen ToWire(RoomListen listen) => new() { Room = listen.Room, Stop = listen.Stop, Attending = { listen.Attending } };
+    private static Wire.RoomListen ToWire(RoomListen listen) =>
+        new() { Room = listen.Room, Stop = listen.Stop, Attending = { listen.Attending }, Watching = { listen.Watching } };
 
-    private static RoomListen From(Wire.RoomListen wire) => new(wire.Room, wire.Stop) { Attending = wire.Attending };
+    private static RoomListen From(Wire.RoomListen wire) => new(wire.Room, wire.Stop) { Attending = wire.Attending, Watching = wire.Watching };
 
     private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Room, User = typing.User };
 

@@ -25,8 +25,8 @@ internal sealed class ApiCommands
             var what = change.CommandOf(call.Caller.User, command);
             // A conference drops a participant who joined over a connection once that is gone, and a request is none.
             if (what is JoinCommand join) what = join with { IsAttended = false };
-            var seq = await _changes.ExecuteAsync(call, room!, command.Room!, what, key).ConfigureAwait(false);
-            await call.ReplyAsync(w => w.WriteNumber("seq", seq)).ConfigureAwait(false);
+            var reply = await _changes.ExecuteAsync(call, room!, command.Room!, what, key).ConfigureAwait(false);
+            await call.ReplyAsync(w => w.WriteNumber("seq", reply.Seq)).ConfigureAwait(false);
             return;
         }
         await call.AskAsync((Request<Nothing>)((QueryBinding)binding).RequestOf(room, command)).ConfigureAwait(false);

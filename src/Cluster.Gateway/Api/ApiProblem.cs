@@ -40,9 +40,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
         ApiProblem problem => problem,
         HostException { Kind: HostFailure.IdUsed } =>
             new("IdUsed", "This idempotency key was used for another request to this room. Give each request its own."),
-        HostException failure => new(new Rejection(failure.Kind.ToString(), failure.Message) { RetryAfterMs = failure.IsRetryable ? 1_000 : null }),
-        InvalidDataException => Later("Unavailable", cause.Message),
-        _ => null,
+        _ => Failures.Of(cause) is { } failure ? new(failure) : null,
     };
 
     public static ApiProblem Later(string code, string message) => new(new Rejection(code, message) { RetryAfterMs = 1_000 });
@@ -54,7 +52,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
         if (Status == StatusCodes.Status401Unauthorized) response.Headers.WWWAuthenticate = "Bearer";
         if (rejection.RetryAfterMs is { } ms)
         {
-            response.Headers.RetryAfter = ((ms + 999) / 1_000).ToString(CultureInfo.InvariantCulture);
+            response.Headers.RetryAfter = Math.Max(1, (ms + 999) / 1_000).ToString(CultureInfo.InvariantCulture);
             response.Headers.Append("Access-Control-Expose-Headers", "Retry-After");
         }
         await response.Body.WriteAsync(ServerFrames.Write(w =>

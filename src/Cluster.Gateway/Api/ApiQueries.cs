@@ -113,7 +113,7 @@ internal static class ApiQueries
         var page = await call.AskAsync(new HistoryRequest(room, from, isBackwards, LimitOf(call))).ConfigureAwait(false);
         await call.ReplyAsync(w =>
         {
-            WriteItems(w, page);
+            HistoryFrames.Write(w, page);
             if (page.Next > 0) WriteNext(w, $"{(isBackwards ? "" : ">")}{page.Next}");
         }).ConfigureAwait(false);
     }
@@ -154,14 +154,6 @@ internal static class ApiQueries
         var request = new UsersRequest(asked.Users, call.Input.Text("text"), LimitOf(call)) { Unknown = asked.Unknown.Length };
         var profiles = await call.AskAsync(request).ConfigureAwait(false);
         await call.ReplyAsync(w => UserFrames.WriteProfiles(w, profiles)).ConfigureAwait(false);
-    }
-
-    public static void WriteItems(Utf8JsonWriter w, HistorySlice page)
-    {
-        w.WriteStartArray("items");
-        foreach (var item in page.Items) w.WriteRawValue(ServerFrames.Item(item), skipInputValidation: true);
-        w.WriteEndArray();
-        w.WriteNumber("head", page.Head);
     }
 
     private static async Task ReplyAsync(ApiCall call, Request<MessagePage> request)

@@ -15,15 +15,15 @@ internal sealed class RoomChanges
 
     private readonly CommandIds _ids = new();
 
-    /// <returns>The sequence number of the command's event.</returns>
-    public async Task<long> ExecuteAsync(UserCall call, string room, string address, RoomCommand command, string? key)
+    /// <exception cref="ApiProblem">The command was rejected.</exception>
+    public async Task<RoomReply> ExecuteAsync(UserCall call, string room, string address, RoomCommand command, string? key)
     {
         var request = key is null
             ? new RoomRequest(room, command, _ids.Next())
             : new RoomRequest(room, command with { MarkAsSent = FingerprintOf(command), HasKey = true }, IdOf(call.Caller.User, key), After: 0);
         var reply = await call.AskAsync(request).ConfigureAwait(false);
         if (key is null) _ids.Answered(request.Id);
-        return reply.Refusal == RoomRefusal.None ? reply.Seq : throw new ApiProblem(Rejections.Of(reply, address));
+        return reply.Refusal == RoomRefusal.None ? reply : throw new ApiProblem(Rejections.Of(reply, address));
     }
 
     /// <summary>Of all its fields, so that the room tells a retry from another request with the same key.</summary>

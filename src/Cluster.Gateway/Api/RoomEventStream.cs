@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.Features;
 namespace ActorCluster.Gateway;
 
 /// <summary>A room's items as server-sent events. An event's id is the item's sequence number and time, so any node can continue after it.</summary>
-internal sealed class RoomEventStream(ApiCall call, string room, CancellationToken stop)
+internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, string room, CancellationToken stop)
 {
     private readonly HttpResponse _response = call.Context.Response;
 
@@ -16,8 +16,11 @@ internal sealed class RoomEventStream(ApiCall call, string room, CancellationTok
         if (!gateway.TryEnter()) throw ApiProblem.Later("Full", gateway.Full);
         try
         {
-            await gateway.Streams.RunAsync(call.Credentials, stop => new RoomEventStream(call, room, stop).RunAsync(), call.Context.RequestAborted)
-                .ConfigureAwait(false);
+            var subscriber = new Subscriber(gateway.Subscriptions, call.Caller) { OnlyWatches = true };
+            await gateway.Streams.RunAsync(
+                new OpenStream(call.Credentials, subscriber),
+                stop => new RoomEventStream(call, subscriber, room, stop).RunAsync(),
+                call.Context.RequestAborted).ConfigureAwait(false);
         }
         catch (Exception cause)
             when (cause is OperationCanceledException or IOException or HostException or InvalidDataException && call.Context.Response.HasStarted)
@@ -33,7 +36,8 @@ internal sealed class RoomEventStream(ApiCall call, string room, CancellationTok
     private async Task RunAsync()
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        await using var events = ResumableStream.ReadAsync(call, room, PositionOf(call), ending.Token).GetAsyncEnumerator(ending.Token);
+        await using var events = EventSubscription.StreamAsync(call.Gateway, subscriber, room, PositionOf(call), ending.Token)
+            .GetAsyncEnumerator(ending.Token);
         // The first step checks the access, so a rejection still gets its status code.
         var next = Task.FromResult(await events.MoveNextAsync().ConfigureAwait(false));
         _response.ContentType = "text/event-stream; charset=utf-8";
@@ -59,9 +63,9 @@ internal sealed class RoomEventStream(ApiCall call, string room, CancellationTok
     }
 
     /// <summary>A browser that reconnects repeats the URL, so its header comes before the query.</summary>
-    private static (long? Seq, long At) PositionOf(ApiCall call) => call.Context.Request.Headers["Last-Event-ID"].ToString() is { Length: > 0 } id
+    private static StreamPosition PositionOf(ApiCall call) => call.Context.Request.Headers["Last-Event-ID"].ToString() is { Length: > 0 } id
         ? StreamEvent.Parse("Last-Event-ID", id)
-        : (call.Input.Number("after"), 0);
+        : new StreamPosition(call.Input.Number("after") ?? StreamPosition.Now);
 
     private async Task<bool> PingUntilAsync(Task<bool> next)
     {

@@ -16,7 +16,7 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
 
     public Credentials Credentials { get; } = credentials;
 
-    public Caller Caller { get; } = new(credentials.User!, credentials.Principal);
+    public Caller Caller { get; } = credentials.ToCaller();
 
     /// <summary>Checks who asks, and from where.</summary>
     public static async Task<Credentials> AdmitAsync(HttpContext context, ClusterGateway gateway)

@@ -27,11 +27,8 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableA
 
     /// <summary>A file that the user may get; null where there is none, or where he may not: nobody is told which.</summary>
     /// <exception cref="HostException">Room or store do not answer.</exception>
-    public async Task<RoomFile?> FindAsync(string user, string room, string id)
-    {
-        var access = RoomAccess.Of(await host.StandingAsync(room, user).ConfigureAwait(false));
-        return access.IsMember && await files.FindAsync(room, id).ConfigureAwait(false) is var (file, message) && access.Covers(message) ? file : null;
-    }
+    public async Task<RoomFile?> FindAsync(RoomAccess access, string room, string id) =>
+        access.IsMember && await files.FindAsync(room, id).ConfigureAwait(false) is var (file, message) && access.Covers(message) ? file : null;
 
     public async Task ServeAsync(HttpContext context, string token)
     {
@@ -92,7 +89,8 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableA
 
     private async Task<FileRefusal?> GiveAsync(HttpContext context, FilePass pass)
     {
-        if (await FindAsync(pass.User, pass.Room, pass.Of).ConfigureAwait(false) is not { } file || await files.ReadAsync(file.Id, 0).ConfigureAwait(false) is not { } piece)
+        var access = RoomAccess.Of(await host.StandingAsync(pass.Room, pass.User).ConfigureAwait(false));
+        if (await FindAsync(access, pass.Room, pass.Of).ConfigureAwait(false) is not { } file || await files.ReadAsync(file.Id, 0).ConfigureAwait(false) is not { } piece)
             return new FileRefusal(404, nameof(RoomRefusal.NoSuchFile), "There is no such file, or it is not for you.");
         var disposition = new ContentDispositionHeaderValue(FileType.IsPicture(file.Type) ? "inline" : "attachment");
         disposition.SetHttpFileName(file.Name);

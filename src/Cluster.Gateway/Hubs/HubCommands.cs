@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorCluster.Commands;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
@@ -38,25 +39,30 @@ internal sealed class HubCommands(ApiLimits limits)
     private readonly RoomChanges _changes = new();
 
     /// <returns>The answer, as a JSON object.</returns>
-    public async Task<byte[]> ExecuteAsync(UserCall call, HubCommand sent)
+    public async Task<byte[]> ExecuteAsync(HubSession session, HubCommand sent)
     {
         var binding = CommandBindings.Find(sent.Command.Name) ?? throw new ApiProblem(CommandBindings.Unknown);
         if (binding.Check(sent.Command) is { } incomplete) throw new ApiProblem(incomplete);
         Action<Utf8JsonWriter>? fields = null;
-        await limits.WithinAsync(call.Caller.User, isSearch: sent.Command.Name is "search" or "directory", async () =>
-            fields = await AnswerAsync(call, binding, sent).ConfigureAwait(false)).ConfigureAwait(false);
+        await limits.WithinAsync(session.Subscriber.User, isSearch: sent.Command.Name is "search" or "directory", async () =>
+            fields = await AnswerAsync(session, binding, sent).ConfigureAwait(false)).ConfigureAwait(false);
         return ServerFrames.Write(fields!);
     }
 
-    private async Task<Action<Utf8JsonWriter>> AnswerAsync(UserCall call, CommandBinding binding, HubCommand sent)
+    private async Task<Action<Utf8JsonWriter>> AnswerAsync(HubSession session, CommandBinding binding, HubCommand sent)
     {
+        var call = session.NewCall();
         var (command, room) = await call.ResolveAsync(sent.Command).ConfigureAwait(false);
         switch (binding)
         {
             case RoomBinding change:
                 var what = change.CommandOf(call.Caller.User, command);
-                var seq = await _changes.ExecuteAsync(call, room!, command.Room!, what, sent.Key).ConfigureAwait(false);
-                return json => json.WriteNumber("seq", seq);
+                var attendance = what is JoinCommand or CreateCommand && ConferenceKey.Is(room!) ? session.Attendance : null;
+                attendance?.EnsureRoom();
+                var rechecks = session.Subscriber.Rechecks;
+                var reply = await _changes.ExecuteAsync(call, room!, command.Room!, what, sent.Key).ConfigureAwait(false);
+                attendance?.Attend(room!, new StreamStart(RoomAccess.Of(room!, reply), reply.Head, rechecks));
+                return json => json.WriteNumber("seq", reply.Seq);
             case QueryBinding query when command.Media is null:
                 var context = new QueryContext(call.Gateway.Dispatcher, call.Caller, command);
                 return UserCall.ValueOf(await query.FieldsAsync(query.RequestOf(room, command), context).ConfigureAwait(false));
@@ -64,7 +70,7 @@ internal sealed class HubCommands(ApiLimits limits)
                 var isBackwards = command.Fields.Before > 0;
                 var request = new HistoryRequest(room!, isBackwards ? command.Fields.Before : command.After, isBackwards, command.Limit);
                 var page = await call.AskAsync(request).ConfigureAwait(false);
-                return json => ApiQueries.WriteItems(json, page);
+                return json => HistoryFrames.Write(json, page);
             default:
                 throw ApiProblem.Invalid($"The hub has no {command.Name}; it needs a client of the WebSocket protocol.");
         }

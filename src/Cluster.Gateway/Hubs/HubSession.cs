@@ -6,7 +6,12 @@ namespace ActorCluster.Gateway;
 internal sealed class HubSession(ClusterGateway gateway, Credentials credentials, HubCallerContext context)
 {
     private readonly CancellationToken _ended = context.Ended();
+    private HubAttendance? _attendance;
     private int _streams;
+
+    public Subscriber Subscriber { get; } = new(gateway.Subscriptions, credentials.ToCaller());
+
+    public HubAttendance Attendance => LazyInitializer.EnsureInitialized(ref _attendance, () => new HubAttendance(Subscriber, _ended));
 
     /// <exception cref="ApiProblem">The connection is not admitted.</exception>
     public static async Task OpenAsync(HubCallerContext context, ClusterGateway gateway)
@@ -17,7 +22,7 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
             if (!gateway.TryEnter()) throw ApiProblem.Later("Full", gateway.Full);
             var session = new HubSession(gateway, credentials, context);
             context.Items[typeof(HubSession)] = session;
-            _ = gateway.Streams.RunAsync(credentials, session.HoldAsync, session._ended, signOut: context.Abort);
+            _ = gateway.Streams.RunAsync(new OpenStream(credentials, session.Subscriber, context.Abort), session.HoldAsync, session._ended);
         }
         catch (Exception cause) when (ApiProblem.Of(cause) is { Rejection.RetryAfterMs: not null })
         {

@@ -14,7 +14,7 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
     });
 
     public Task<object?> Command(string? name, object? fields) => TellingFailuresAsync(async () =>
-        HubValues.Of(await commands.ExecuteAsync(HubSession.Of(Context).NewCall(), HubCommand.Parse(name ?? "", fields)).ConfigureAwait(false)));
+        HubValues.Of(await commands.ExecuteAsync(HubSession.Of(Context), HubCommand.Parse(name ?? "", fields)).ConfigureAwait(false)));
 
     public async IAsyncEnumerable<object> Listen(object? fields, [EnumeratorCancellation] CancellationToken cancel)
     {
@@ -33,13 +33,16 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
         var session = HubSession.Of(context);
         var sent = HubCommand.Parse("Listen", fields);
         if (sent.Command.Room is null) throw ApiProblem.Invalid("Listen needs a room.");
-        var from = sent.Cursor is { Length: > 0 } cursor ? StreamEvent.Parse("cursor", cursor) : (sent.Command.After < 0 ? null : sent.Command.After, 0);
+        var from = sent.Cursor is { Length: > 0 } cursor
+            ? StreamEvent.Parse("cursor", cursor)
+            : new StreamPosition(sent.Command.After < 0 ? StreamPosition.Now : sent.Command.After);
         session.EnterStream();
         try
         {
             var call = session.NewCall();
             var (_, room) = await call.ResolveAsync(sent.Command).ConfigureAwait(false);
-            await foreach (var next in ResumableStream.ReadAsync(call, room!, from, cancel).ConfigureAwait(false))
+            var events = EventSubscription.StreamAsync(call.Gateway, session.Subscriber, room!, from, cancel);
+            await foreach (var next in events.ConfigureAwait(false))
             {
                 yield return next;
                 if (next.Name == StreamEvent.Left) yield break;

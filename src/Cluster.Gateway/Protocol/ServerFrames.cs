@@ -100,6 +100,8 @@ internal static class ServerFrames
         fields(w);
     });
 
+    public static byte[] Ok(long id) => Ok(id, static _ => { });
+
     /// <summary>The ok of a leave whose room's last items were not shown.</summary>
     public static byte[] Cut(byte[] ok) => [.. ok.AsSpan(0, ok.Length - 1), .. ",\"cut\":true}"u8];
 
@@ -110,18 +112,18 @@ internal static class ServerFrames
         w.WriteString("code", code);
         w.WriteString("message", message);
         w.WriteBoolean("retry", retry);
-        if (afterMs is { } after) w.WriteNumber("afterMs", after);
+        if (afterMs is > Failures.AnyPause and var after) w.WriteNumber("afterMs", after);
     });
 
     public static byte[] Error(long id, Rejection rejection) =>
         Error(id, rejection.Code, rejection.Message, retry: rejection.RetryAfterMs is not null, rejection.RetryAfterMs);
 
-    public static byte[] Left(string room, string code, string message) => Write(w =>
+    public static byte[] Left(string room, Rejection reason) => Write(w =>
     {
         w.WriteString("op", "left");
         WriteAddress(w, room);
-        w.WriteString("code", code);
-        w.WriteString("message", message);
+        w.WriteString("code", reason.Code);
+        w.WriteString("message", reason.Message);
     });
 
     public static byte[] Bye(string code, string message) => Write(w =>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Claims;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Authentication;
@@ -40,6 +41,9 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
         var shown = name.Length > 0 && ValueOf(principal, name) is { } value ? DisplayNames.Clean(value) : "";
         return new(principal, expiry) { User = user, DisplayName = shown.Length == 0 || shown == user ? null : shown };
     }
+
+    /// <summary>Only if there is a <see cref="User"/>.</summary>
+    public Caller ToCaller() => new(User!, Principal) { Guest = Guest };
 
     public static Credentials Rejected(string fault) => new(new ClaimsPrincipal()) { Fault = fault };
 

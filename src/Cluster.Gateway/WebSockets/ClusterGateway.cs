@@ -61,6 +61,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             Filters = services.GetService<MessageFilters>(),
             Users = services.GetService<UserLookup>(),
         };
+        Subscriptions = new SubscriptionServices(Dispatcher, _rooms);
         _clock = new Timer(_ => Tick(), null, TickEvery, TickEvery);
     }
 
@@ -77,6 +78,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public IChatHost Host => _host;
 
     public RoomRelayDriver Relays => _rooms;
+
+    public SubscriptionServices Subscriptions { get; }
 
     public bool IsStopped => _isStopped;
 
@@ -183,16 +186,22 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         {
             Affinity.User => HostRanks.For(node.Name, session.User),
             Affinity.Ip => HostRanks.For(node.Name, $"{session.From?.MapToIPv6()}"),
-            Affinity.None => HostRanks.For(node.Name, session.Client.ToString()),
+            Affinity.None => HostRanks.For(node.Name, session.SignIn.Client.ToString()),
             _ => HostRanks.InList(node.Name, _node.HostOrder),
         }),
     ];
 
     public int Disconnect(string user, string? session)
     {
-        var found = _byUser.Of(user).Where(open => session is null || open.Credentials.Session == session).ToList();
+        var found = _byUser.Of(user).Where(open => session is null || open.SignIn.Credentials.Session == session).ToList();
         found.ForEach(open => open.SignOut());
         return found.Count + Streams.End(open => open.User == user && (session is null || open.Session == session), isSignOut: true);
+    }
+
+    public async Task<int> RecheckAsync(string user)
+    {
+        var subscribers = _byUser.Of(user).Select(session => session.Subscriber).Concat(Streams.SubscribersOf(user));
+        return (await Task.WhenAll(subscribers.Select(subscriber => subscriber.RecheckAsync())).ConfigureAwait(false)).Sum();
     }
 
     public async Task StopAsync(string reason)
@@ -253,7 +262,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     private void TellOfRooms(string user)
     {
-        foreach (var session in _byUser.Of(user)) session.TellOfRooms();
+        foreach (var session in _byUser.Of(user)) session.Notifications.RoomsChanged();
     }
 
     /// <summary>Refuses a connection in a way that a browser can read.</summary>

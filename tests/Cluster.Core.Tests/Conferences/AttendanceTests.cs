@@ -17,4 +17,15 @@ public class AttendanceTests
 
         static TimeSpan Seconds(int seconds) => TimeSpan.FromSeconds(seconds);
     }
+
+    [Fact]
+    public void A_connection_counts_only_for_the_stay_in_which_it_was_seen()
+    {
+        var attendance = new Attendance();
+        attendance.Connected("ann", joinedSeq: 3);
+        attendance.Connected("bob", joinedSeq: 4);
+        attendance.Connected("eve", joinedSeq: 0);
+
+        Assert.Equal(["ann"], attendance.StillConnected(user => user switch { "ann" => 3, "bob" => 9, _ => 0 }));
+    }
 }

@@ -28,7 +28,7 @@ public class ServerFramesTests
     {
         var read = JsonNode.Parse(ServerFrames.Error(3, "NotInRoom", text, retry: false))!;
         Assert.Equal((3L, "NotInRoom", text, false), ((long)read["id"]!, (string)read["code"]!, (string)read["message"]!, (bool)read["retry"]!));
-        Assert.Equal(text, (string)JsonNode.Parse(ServerFrames.Left(text, "NotInRoom", text))!["room"]!);
+        Assert.Equal(text, (string)JsonNode.Parse(ServerFrames.Left(text, new("NotInRoom", text)))!["room"]!);
         Assert.Equal(text, (string)JsonNode.Parse(ServerFrames.GoAway(text, [new ChatNode(text, text)]))!["hosts"]![0]!["name"]!);
     }
 

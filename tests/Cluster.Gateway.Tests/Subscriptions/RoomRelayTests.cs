@@ -108,6 +108,6 @@ public sealed class RoomRelayTests : IDisposable
             return [.. items.Select(i => i.Seq)];
         }
 
-        public void RoomChanged(RoomRelay room) { }
+        public void RoomChanged(RoomRelay relay) { }
     }
 }

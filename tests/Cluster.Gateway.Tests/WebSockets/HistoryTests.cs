@@ -20,6 +20,7 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
         await Task.WhenAll(Enumerable.Range(0, Head - 1).Select(i => ada.Client.SayAsync(_room, $"{i}")));
         shared.Node.Cluster.Room(_room).Keep(Head - First + 1);
         await using var late = await RawClient.GreetAsync(Url, "ada", $$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}""");
+        Assert.Equal(First - 1, (long)(await late.NextAsync("skip"))["after"]!);
         for (var next = First; next <= Head;)
             foreach (var item in (await late.NextAsync("items"))["items"]!.AsArray()) Assert.Equal(next++, (long)item!["seq"]!);
 

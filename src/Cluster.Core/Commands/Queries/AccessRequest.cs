@@ -9,9 +9,12 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
     /// <summary>For reading what is there, and never for a stream: that would go on into the conference's next meeting.</summary>
     public bool AlsoAfterTheEnd { get; init; }
 
+    /// <summary>A room that takes longer to answer causes a <see cref="TimeoutException"/>.</summary>
+    public TimeSpan Patience { get; init; } = Timeout.InfiniteTimeSpan;
+
     public override async Task<Result<RoomAccess>> HandleAsync(RequestContext context)
     {
-        var standing = await context.Host.StandingAsync(Room!, context.Caller.User).ConfigureAwait(false);
+        var standing = await context.Host.StandingAsync(Room!, context.Caller.User).WaitAsync(Patience).ConfigureAwait(false);
         return Of(context.Caller, Room!, AlsoAfterTheEnd && standing.ReadsAfterEnd ? standing with { JoinedSeq = standing.Head } : standing);
     }
 

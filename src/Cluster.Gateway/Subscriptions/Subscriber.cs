@@ -1,0 +1,142 @@
+using System.Collections.Concurrent;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>What the subscriptions of a node share.</summary>
+internal sealed record SubscriptionServices(CommandDispatcher Dispatcher, RoomRelayDriver Relays)
+{
+    public CommandIds Ids { get; } = new();
+}
+
+/// <summary>One connection of any transport, as the owner of its subscriptions. Thread-safe.</summary>
+internal sealed class Subscriber(SubscriptionServices services, Caller caller)
+{
+    /// <summary>A policy may use a database, and a call that waits for its pool would run out of time.</summary>
+    private const int RechecksAtOnce = 16;
+
+    private readonly List<RoomSubscription> _open = [];
+    private volatile Caller _caller = caller;
+    private volatile int _rechecks;
+
+    public string User { get; } = caller.User;
+
+    /// <summary>Replaced when the sign-in is renewed.</summary>
+    public Caller Caller
+    {
+        get => _caller;
+        set => _caller = value;
+    }
+
+    /// <inheritdoc cref="IRoomFollower.OnlyWatches" />
+    public bool OnlyWatches { get; init; }
+
+    /// <summary>How many rechecks have begun. Read it before a request whose answer opens a subscription.</summary>
+    public int Rechecks => _rechecks;
+
+    public RoomRelayDriver Relays => services.Relays;
+
+    /// <summary>Checks that the user may read a room. The stream begins where the client asks, as far as that is allowed.</summary>
+    /// <exception cref="HostException">The room, the database or the policy did not answer.</exception>
+    public async Task<Result<StreamStart>> FindStartAsync(string room, StreamPosition from)
+    {
+        var rechecks = Rechecks;
+        var (standing, rejection) = await StandingAsync(room).ConfigureAwait(false);
+        if (rejection is not null) return rejection;
+        var access = RoomAccess.Of(standing);
+        if (!access.IsMember) return Rejections.Of(RoomRefusal.NotInRoom, room);
+
+        var claimed = from.After switch
+        {
+            StreamPosition.Now => standing.Head,
+            StreamPosition.OwnJoin => standing.JoinedSeq,
+            _ => from.After,
+        };
+        var shared = await Relays.SharedAsync(room, claimed, from.At, standing).ConfigureAwait(false);
+        var readable = access.Clamp(shared);
+        var after = from.Newest < 0 ? readable : Math.Max(readable, standing.Head - from.Newest);
+        return Result.Of(new StreamStart(access, after, rechecks)
+        {
+            At = after == from.After ? from.At : standing.TimeOf(after),
+            Rewind = shared < claimed ? new StreamPosition(shared, standing.TimeOf(shared)) : null,
+            Skips = after > readable,
+        });
+    }
+
+    /// <summary>What a room says of the user, if the policy lets them read it.</summary>
+    /// <exception cref="HostException">The room or the policy did not answer.</exception>
+    public ValueTask<Result<RoomStanding>> StandingAsync(string room) =>
+        services.Dispatcher.DispatchAsync(Caller, new StandingRequest(room));
+
+    /// <summary>Asks the policy again about each subscription. Returns in how many rooms one has ended.</summary>
+    public async Task<int> RecheckAsync()
+    {
+        RoomSubscription[] open;
+        lock (_open)
+        {
+            _rechecks++;
+            open = [.. _open];
+        }
+
+        foreach (var subscription in open) subscription.Suspend();
+        var ended = new ConcurrentBag<string>();
+        await Parallel.ForEachAsync(open, new ParallelOptions { MaxDegreeOfParallelism = RechecksAtOnce }, async (subscription, _) =>
+        {
+            if (!await subscription.RecheckAsync().ConfigureAwait(false)) ended.Add(subscription.Key);
+        }).ConfigureAwait(false);
+        return ended.Distinct().Count();
+    }
+
+    /// <summary>Ends the connection, and takes the user out of its conferences, whose media would go on without it.</summary>
+    public void SignOut(Action disconnect)
+    {
+        List<string> conferences;
+        lock (_open) conferences = [.. _open.Select(subscription => subscription.Key).Where(ConferenceKey.Is).Distinct()];
+        disconnect();
+        if (!OnlyWatches) conferences.ForEach(conference => _ = LeaveAsync(conference));
+    }
+
+    /// <summary>False if a recheck has begun since the policy was asked, and so has missed this subscription.</summary>
+    internal bool Add(RoomSubscription subscription, int rechecks)
+    {
+        lock (_open)
+        {
+            _open.Add(subscription);
+            return rechecks == _rechecks;
+        }
+    }
+
+    internal void Remove(RoomSubscription subscription)
+    {
+        lock (_open) _open.Remove(subscription);
+    }
+
+    /// <summary>Null if the policy lets the user read the room. A policy that fails does not.</summary>
+    internal async Task<Rejection?> WhyNotReadAsync(string room)
+    {
+        try
+        {
+            return await services.Dispatcher.AuthorizeAsync(Caller, RoomEffects.Read, room).ConfigureAwait(false);
+        }
+        catch (HostException failure)
+        {
+            return Failures.Of(failure);
+        }
+    }
+
+    internal async Task LeaveAsync(string conference)
+    {
+        var request = new RoomRequest(conference, new LeaveCommand(User), services.Ids.Next());
+        try
+        {
+            await services.Dispatcher.DispatchAsync(Caller, request).ConfigureAwait(false);
+            services.Ids.Answered(request.Id);
+        }
+        catch (HostException)
+        {
+            // The conference drops the user when they have been without a connection for long enough.
+        }
+    }
+}

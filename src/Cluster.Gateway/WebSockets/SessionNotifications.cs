@@ -1,0 +1,66 @@
+using ActorCluster.Commands;
+using ActorCluster.Presence;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>A connection's part in what is not stored: typing, presence, and changes of the user's list of rooms. Thread-safe.</summary>
+internal sealed class SessionNotifications(GatewaySession session) : IPresenceListener
+{
+    /// <summary>A room's subscribers are not told more often that the same user types.</summary>
+    private static readonly TimeSpan s_typingEvery = TimeSpan.FromSeconds(2);
+
+    private readonly OwnNotices _ownNotices = new();
+
+    /// <summary>Under the session's lock.</summary>
+    private Dictionary<string, TimeSpan>? _typedAt;
+
+    /// <summary>The list of the user's rooms has changed.</summary>
+    public void RoomsChanged()
+    {
+        if (session.SignIn.IsWelcomed && !_ownNotices.TryTake(session.Now)) session.Writer.Send(ServerFrames.Rooms());
+    }
+
+    /// <summary>A command of this connection is about to change that list, of which the client need not be told.</summary>
+    public void ExpectOwnChange() => _ownNotices.Expect(session.Now);
+
+    /// <summary>The command has not changed the list after all.</summary>
+    public void CancelOwnChange()
+    {
+        if (_ownNotices.Cancel(session.Now)) session.Writer.Send(ServerFrames.Rooms());
+    }
+
+    /// <summary>A <c>typing</c> that comes too soon is dropped, but gets the same answer as one that is passed on.</summary>
+    public async Task<byte[]> TypeAsync(ClientFrame.Command command, string key)
+    {
+        var request = new TypingRequest(key);
+        var rejection = TryNoteTyping(key)
+            ? (await session.DispatchAsync(request).ConfigureAwait(false)).Rejection
+            : await session.Gateway.Dispatcher.AuthorizeAsync(session.Caller, request.Effects, key).ConfigureAwait(false);
+        if (rejection is null) return ServerFrames.Ok(command.Id);
+        lock (session.Lock) _typedAt!.Remove(key);
+        return ServerFrames.Error(command.Id, rejection);
+    }
+
+    /// <summary>Answers first, so that what is known of the users follows the answer.</summary>
+    public Task WatchAsync(ClientFrame.Command command)
+    {
+        session.Commands.Answer(ServerFrames.Ok(command.Id, w => UserFrames.WriteUnknown(w, command.Unknown)));
+        session.Gateway.Host.Watch(this, [.. command.Users.Distinct(StringComparer.Ordinal)]);
+        return Task.CompletedTask;
+    }
+
+    void IPresenceListener.PresenceChanged(IReadOnlyList<PersonPresence> people) => session.Writer.Send(ServerFrames.Presence(people));
+
+    private bool TryNoteTyping(string key)
+    {
+        var now = session.Now;
+        lock (session.Lock)
+        {
+            _typedAt ??= new(StringComparer.Ordinal);
+            if (_typedAt.TryGetValue(key, out var before) && now - before < s_typingEvery) return false;
+            if (_typedAt.Count >= GatewayLimits.RoomsPerSession) _typedAt.Clear();
+            _typedAt[key] = now;
+            return true;
+        }
+    }
+}

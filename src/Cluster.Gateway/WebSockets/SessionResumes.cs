@@ -1,0 +1,114 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>The rooms of a connection's hello, until each is streamed or the client is told why not. Thread-safe.</summary>
+internal sealed class SessionResumes(GatewaySession session)
+{
+    /// <summary>A client sends its unanswered commands right after its hello.</summary>
+    private static readonly TimeSpan s_leaveComesWithin = TimeSpan.FromMilliseconds(300);
+
+    private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromMilliseconds(250);
+
+    private readonly Lock _lock = session.Lock;
+    private readonly Dictionary<string, ResumedRoom> _rooms = new(StringComparer.Ordinal);
+
+    public void Begin(ResumedRoom resumed)
+    {
+        lock (_lock)
+        {
+            if (!_rooms.TryAdd(resumed.Room, resumed)) return; // The hello names it twice.
+        }
+
+        _ = ResumeAsync(resumed);
+    }
+
+    public bool Has(string room)
+    {
+        lock (_lock) return _rooms.ContainsKey(room);
+    }
+
+    /// <summary>Stops resuming a room that the client has joined or left. Null if it was not being resumed.</summary>
+    public ResumedRoom? Take(string room)
+    {
+        lock (_lock) return _rooms.Remove(room, out var resumed) ? resumed : null;
+    }
+
+    /// <summary>After a join. What the room said before it does not count, so pass the result to <see cref="ResumeAsync"/>.</summary>
+    public ResumedRoom PutBack(ResumedRoom resumed)
+    {
+        lock (_lock) return _rooms[resumed.Room] = resumed with { Joins = resumed.Joins + 1 };
+    }
+
+    /// <summary>False if the client has joined or left the room on this connection since.</summary>
+    public bool TryFinish(ResumedRoom resumed)
+    {
+        lock (_lock) return IsCurrent(resumed) && _rooms.Remove(resumed.Room);
+    }
+
+    public void Clear()
+    {
+        lock (_lock) _rooms.Clear();
+    }
+
+    /// <summary>Asks until there is an answer, for as long as the connection lasts.</summary>
+    public async Task ResumeAsync(ResumedRoom resumed)
+    {
+        var wasRejected = false;
+        var failures = 0;
+        while (!session.Closed.IsCancellationRequested && IsCurrent(resumed))
+        {
+            var pause = s_leaveComesWithin;
+            try
+            {
+                if (await TryOpenAsync(resumed).ConfigureAwait(false) is not { } rejection) return;
+
+                // Perhaps the user is out by a leave whose answer was lost. It comes again, and its answer ends the stream as it should.
+                var isFinal = wasRejected || rejection.Code != nameof(RoomRefusal.NotInRoom);
+                if (isFinal && TryTell(resumed, rejection)) return;
+                wasRejected = true;
+            }
+            catch (HostException failure) when (failure.Kind is HostFailure.NotHosted)
+            {
+                if (TryTell(resumed, new Rejection("NoSuchRoom", SessionCommands.NotHosted(resumed.Room)))) return;
+            }
+            catch (Exception cause)
+            {
+                if (cause is not HostException) session.Log.SessionFailed(cause, session.User);
+                pause = s_askAgainAfter * (1 << Math.Min(failures++, 3)); // Whatever fails does so for a while.
+            }
+
+            await Task.Delay(pause, session.Closed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task<Rejection?> TryOpenAsync(ResumedRoom resumed)
+    {
+        var room = resumed.Room;
+        await session.Names.LearnAsync(session.Caller, room).ConfigureAwait(false);
+        var position = resumed.After == 0 ? new StreamPosition(StreamPosition.OwnJoin) : new StreamPosition(resumed.After, resumed.At);
+        var (start, rejection) = await session.Subscriber.FindStartAsync(session.Names.KeyOf(room)!, position with { Newest = resumed.Newest })
+            .ConfigureAwait(false);
+        if (rejection is null) session.Subscriptions.Open(room, start, resumed);
+        return rejection is { Code: nameof(RoomRefusal.NotInRoom) } ? Rejections.Of(RoomRefusal.NotInRoom, room) : rejection;
+    }
+
+    /// <summary>False while a leave is under way.</summary>
+    private bool TryTell(ResumedRoom resumed, Rejection reason)
+    {
+        // In one step: a join that is answered next must be answered after it.
+        lock (_lock)
+        {
+            if (session.Subscriptions.Stays.LeavesUnderWay(resumed.Room) > 0) return false;
+            if (TryFinish(resumed)) session.Writer.Send(ServerFrames.Left(resumed.Room, reason));
+            return true;
+        }
+    }
+
+    private bool IsCurrent(ResumedRoom resumed)
+    {
+        lock (_lock) return _rooms.TryGetValue(resumed.Room, out var present) && present == resumed;
+    }
+}

@@ -1,0 +1,189 @@
+using System.Text.Json;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Rooms;
+using ActorCluster.Sessions;
+using Microsoft.AspNetCore.SignalR.Client;
+
+namespace ActorCluster.Gateway.Tests;
+
+/// <summary>The application's policy decides about subscriptions when they open, and again when the application says so.</summary>
+public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<SubscriptionNode>
+{
+    private readonly string _room = Guid.NewGuid().ToString("N");
+    private readonly string _user = Guid.NewGuid().ToString("N");
+
+    public static TheoryData<StreamTransport> Transports => [.. Enum.GetValues<StreamTransport>()];
+
+    private IChatRooms Rooms => node.Get<IChatRooms>();
+
+    [Theory]
+    [MemberData(nameof(Transports))]
+    public async Task A_recheck_ends_the_subscription_that_the_policy_rejects_and_the_membership_stays(StreamTransport transport)
+    {
+        await JoinAndSayAsync();
+        await using var stream = node.Subscribe(transport, _user, "room", _room, after: 1);
+        Assert.Equal("item 2", await stream.NextAsync());
+        Assert.Equal(0, await RecheckAsync());
+        await Rooms.SayAsync(_room, _user, "still allowed");
+        Assert.Equal("item 3", await stream.NextAsync());
+
+        node.Policy.Forbid(_room, RoomWish.Read);
+        Assert.Equal(1, await RecheckAsync());
+        await Rooms.SayAsync(_room, _user, "secret");
+
+        Assert.Equal("left NotAllowed", await stream.NextAsync());
+        Assert.True(await IsInAsync(_room));
+    }
+
+    [Theory]
+    [MemberData(nameof(Transports))]
+    public async Task A_subscription_that_opens_during_a_recheck_shows_nothing(StreamTransport transport)
+    {
+        await JoinAndSayAsync();
+        var recheck = RecheckDuringNextReadAsync();
+
+        await using var stream = node.Subscribe(transport, _user, "room", _room, after: 1);
+
+        Assert.Equal("left NotAllowed", await stream.NextAsync());
+        Assert.Equal(0, await recheck);
+    }
+
+    [Fact]
+    public async Task A_join_that_was_allowed_before_a_recheck_shows_nothing()
+    {
+        await JoinAndSayAsync();
+        await using var client = await RawClient.GreetAsync(node.Url, _user);
+        var recheck = RecheckDuringNextReadAsync();
+
+        Assert.Equal("ok", (string?)(await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\",\"newest\":5"))["op"]);
+
+        Assert.Equal("NotAllowed", (string?)(await client.NextAsync("left"))["code"]);
+        await recheck;
+    }
+
+    [Fact]
+    public async Task A_policy_that_fails_during_a_recheck_ends_the_subscription()
+    {
+        await JoinAndSayAsync();
+        await using var stream = node.Subscribe(StreamTransport.WebSocket, _user, "room", _room, after: 1);
+        await stream.NextAsync();
+        node.Policy.Set(_room, RoomWish.Read, () => throw new InvalidOperationException("The policy is down."));
+
+        Assert.Equal(1, await RecheckAsync());
+
+        Assert.Equal("left Unavailable", await stream.NextAsync());
+    }
+
+    [Fact]
+    public async Task A_participant_who_may_no_longer_read_leaves_the_conference_even_without_listening()
+    {
+        var conference = ConferenceKey.Of(_room);
+        await using var hub = await node.HubAsync(_user);
+        await hub.InvokeAsync<JsonElement>("Command", "join", new { conference = _room });
+        node.Policy.Forbid(conference, RoomWish.Read);
+
+        Assert.Equal(1, await RecheckAsync());
+
+        Assert.False(await IsInAsync(conference));
+    }
+
+    [Theory]
+    [InlineData(StreamTransport.WebSocket)]
+    [InlineData(StreamTransport.Sse)]
+    public async Task A_member_whom_the_policy_rejects_cannot_subscribe(StreamTransport transport)
+    {
+        await JoinAndSayAsync();
+        node.Policy.Forbid(_room, RoomWish.Read);
+
+        await using var stream = node.Subscribe(transport, _user, "room", _room, after: 1);
+
+        Assert.Equal("left NotAllowed", await stream.NextAsync());
+    }
+
+    [Fact]
+    public async Task A_resume_is_retried_until_the_policy_answers()
+    {
+        await JoinAndSayAsync();
+        node.Policy.Set(_room, RoomWish.Read, () =>
+        {
+            node.Policy.Allow(_room, RoomWish.Read);
+            throw new InvalidOperationException("The policy is down.");
+        });
+
+        await using var stream = node.Subscribe(StreamTransport.WebSocket, _user, "room", _room, after: 1);
+
+        Assert.Equal("item 2", await stream.NextAsync());
+    }
+
+    [Fact]
+    public async Task A_leave_after_a_reconnect_shows_nothing_that_the_policy_rejects()
+    {
+        await JoinAndSayAsync();
+        var mayAnswer = new TaskCompletionSource<string?>();
+        node.Policy.Set(_room, RoomWish.Read, () => mayAnswer.Task);
+        await using var client = await RawClient.GreetAsync(node.Url, _user, $$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}""");
+        await client.SendAsync($$"""{"op":"cmd","id":1,"cmd":"leave","room":"{{_room}}"}""");
+        await client.AskAsync(2, "\"cmd\":\"ping\"");
+
+        mayAnswer.SetResult("Not any more.");
+
+        Assert.True((bool?)(await client.NextAsync("ok"))["cut"]);
+    }
+
+    [Theory]
+    [InlineData(RoomWish.Speak, "\"cmd\":\"typing\"")]
+    [InlineData(RoomWish.Speak, "\"cmd\":\"attach\",\"name\":\"a.png\",\"bytes\":5")]
+    [InlineData(RoomWish.Read, "\"cmd\":\"file\",\"file\":\"0123456789abcdef0123456789abcdef\"")]
+    [InlineData(RoomWish.Read, "\"cmd\":\"history\",\"after\":0,\"limit\":5")]
+    public async Task The_commands_that_only_a_websocket_has_ask_the_policy(RoomWish wish, string command)
+    {
+        await using var client = await RawClient.GreetAsync(node.Url, _user);
+        await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\"");
+        Assert.NotEqual("NotAllowed", (string?)(await client.AskAsync(2, $"{command},\"room\":\"{_room}\""))["code"]);
+
+        node.Policy.Forbid(_room, wish);
+
+        Assert.Equal("NotAllowed", (string?)(await client.AskAsync(3, $"{command},\"room\":\"{_room}\""))["code"]);
+    }
+
+    [Fact]
+    public async Task A_renewed_token_is_checked_against_the_open_subscriptions()
+    {
+        await using var client = await RawClient.GreetAsync(node.Url, _user);
+        await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\"");
+
+        await client.SendAsync($$"""{"op":"cmd","id":2,"cmd":"renew","accessToken":"{{_user}}/barred-from-{{_room}}"}""");
+
+        Assert.Equal("NotAllowed", (string?)(await client.NextAsync("left"))["code"]);
+        await client.NextAsync("ok");
+    }
+
+    private async Task JoinAndSayAsync()
+    {
+        await Rooms.JoinAsync(_room, _user);
+        await Rooms.SayAsync(_room, _user, "hello");
+    }
+
+    private async Task<int> RecheckAsync()
+    {
+        var result = await node.Get<IClientSessions>().RecheckUserAsync(_user);
+        Assert.Empty(result.Unreached);
+        return result.Connections;
+    }
+
+    /// <summary>The policy allows the next read, but only after it has changed its mind and a whole recheck has run.</summary>
+    private Task<int> RecheckDuringNextReadAsync()
+    {
+        var done = new TaskCompletionSource<int>();
+        node.Policy.Set(_room, RoomWish.Read, async () =>
+        {
+            node.Policy.Forbid(_room, RoomWish.Read);
+            done.SetResult(await RecheckAsync());
+            return null;
+        });
+        return done.Task;
+    }
+
+    private async Task<bool> IsInAsync(string key) => (await node.Get<IChatHost>().StandingAsync(key, _user)).JoinedSeq > 0;
+}
