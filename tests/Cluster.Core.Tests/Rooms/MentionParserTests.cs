@@ -84,7 +84,8 @@ public sealed class MentionParserTests
     public void Random_messages_mention_exactly_the_names_that_were_put_into_their_prose()
     {
         string[] mentioning = ["@{0}", "(@{0})", "@{0}.", "＠{0}、", "**@{0}**", "_@{0}_", "@{0}: ok", "- @{0}?"];
-        string[] silent = ["{0}", "`@{0}`", "``x ` @{0}``", "\n```\n@{0}\n```\n", "https://example.org/@{0}", "josé@{0}", "@{0}\u0489", "@{0}9x"];
+        string[] silent =
+            ["{0}", "`@{0}`", "``x ` @{0}``", "\n```\n@{0}\n```\n", "https://example.org/@{0}", "josé@{0}", "@{0}\u0489", "@{0}9x"];
         var random = new Random(7);
         for (var round = 0; round < 500; round++)
         {
@@ -93,7 +94,12 @@ public sealed class MentionParserTests
             foreach (var name in random.GetItems(s_names, 5))
             {
                 var isMeant = random.Next(2) == 0;
-                var typed = random.Next(3) switch { 0 => name.ToUpperInvariant(), 1 => name.Replace("ë", "e\u0308", StringComparison.Ordinal), _ => name };
+                var typed = random.Next(3) switch
+                {
+                    0 => name.ToUpperInvariant(),
+                    1 => name.Replace("ë", "e\u0308", StringComparison.Ordinal),
+                    _ => name,
+                };
                 var form = random.GetItems(isMeant ? mentioning : silent, 1)[0];
                 if (!isMeant && name.Contains(' ', StringComparison.Ordinal)) continue; // Its first word would be another member's name.
                 if (!isMeant && name == "李明华") continue; // So would its first two characters.
@@ -115,7 +121,8 @@ public sealed class MentionParserTests
         var mentions = 0;
         for (var round = 0; round < 1_500; round++)
         {
-            var text = string.Concat(random.GetItems(s_pieces, random.Next(1, 20)).Select(piece => random.Next(4) == 0 ? $"@{piece}" : piece));
+            var text = string.Concat(random.GetItems(s_pieces, random.Next(1, 20))
+                .Select(piece => random.Next(4) == 0 ? $"@{piece}" : piece));
             var users = MentionParser.UsersIn(text, all);
             mentions += users.Count;
 
@@ -128,7 +135,8 @@ public sealed class MentionParserTests
     }
 
     /// <summary>Members are separated by bars, and a display name follows an equals sign.</summary>
-    private static string UsersIn(string text, string members) => string.Join('|', MentionParser.UsersIn(text, NamesOf(members.Split('|'))));
+    private static string UsersIn(string text, string members) =>
+        string.Join('|', MentionParser.UsersIn(text, NamesOf(members.Split('|'))));
 
     private static MentionNames NamesOf(IEnumerable<string> members) =>
         new(members.Select(member => member.Split('=')).Select(member => (member[0], member.ElementAtOrDefault(1) ?? "")));

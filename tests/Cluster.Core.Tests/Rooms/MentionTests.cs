@@ -234,7 +234,10 @@ public abstract class MentionTests(MentionTests.Node node)
         var damaged = await SayAsync("damage", "val", "@wes");
         var intact = await SayAsync("damage", "val", "@wes");
         await WriteAsync(new StatementWork(
-            $"UPDATE {node.Store.Address.Table(JournalSchema.Journal)} SET message = @bytes WHERE persistence_id = 'room/damage' AND sequence_number = @seq",
+            $"""
+            UPDATE {node.Store.Address.Table(JournalSchema.Journal)} SET message = @bytes
+            WHERE persistence_id = 'room/damage' AND sequence_number = @seq
+            """,
             [("bytes", new byte[] { 0x0a, (byte)'@' }), ("seq", damaged)], default));
 
         await ResolveAsync();
@@ -245,7 +248,8 @@ public abstract class MentionTests(MentionTests.Node node)
     /// <summary>Checks the count, the list and whom the feed would tell, before and after the new events are resolved.</summary>
     private async Task ExpectAsync(string user, string room, long[] unread, long[]? read = null)
     {
-        var messages = (await _rooms.HistoryAsync(room)).Where(entry => entry.Kind == RoomEntryKind.Said).Select(entry => entry.Seq).Reverse().ToList();
+        var messages = (await _rooms.HistoryAsync(room)).Where(entry => entry.Kind == RoomEntryKind.Said)
+            .Select(entry => entry.Seq).Reverse().ToList();
         for (var pass = 0; pass < 2; pass++)
         {
             Assert.Equal(unread.Length, (await _rooms.RoomsOfAsync(user)).Sum(own => own.Mentions));
@@ -274,7 +278,8 @@ public abstract class MentionTests(MentionTests.Node node)
 
     private Task WriteAsync(StoreWork work) => JournalStore.Of(node.Running.System).WriteAsync(work);
 
-    private long RowsOf(string room) => (long)node.Store.Execute($"SELECT count(*) FROM {node.Journal.Mentions.Tables.Mentions} WHERE room = 'room/{room}'")!;
+    private long RowsOf(string room) =>
+        (long)node.Store.Execute($"SELECT count(*) FROM {node.Journal.Mentions.Tables.Mentions} WHERE room = 'room/{room}'")!;
 
     public class Node : IAsyncLifetime
     {

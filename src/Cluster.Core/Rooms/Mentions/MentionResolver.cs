@@ -21,7 +21,8 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
     private readonly string _members = store.Table(RoomSchema.Members);
-    private readonly string _name = $"coalesce((SELECT display_name FROM {store.Table(RoomSchema.DisplayNames)} WHERE user_name = m.user_name), '')";
+    private readonly string _name =
+        $"coalesce((SELECT display_name FROM {store.Table(RoomSchema.DisplayNames)} WHERE user_name = m.user_name), '')";
     private readonly Dictionary<string, LargeRoom> _large = new(StringComparer.Ordinal);
 
     /// <summary>The mentions of members who had joined when the text was written. Authors do not mention themselves.</summary>
@@ -32,7 +33,8 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
         foreach (var rooms in messages.GroupBy(message => message.Id).Chunk(RoomsPerRead))
         {
             var kept = Array.ConvertAll(rooms, room => Kept(room.Key));
-            var members = await MembersAsync([.. rooms.Where((_, index) => kept[index] is null).Select(room => room.Key)]).ConfigureAwait(false);
+            var others = rooms.Where((_, index) => kept[index] is null).Select(room => room.Key);
+            var members = await MembersAsync([.. others]).ConfigureAwait(false);
             foreach (var (room, large) in rooms.Zip(kept))
             {
                 var candidates = large is null ? [.. members[room.Key]] : await CandidatesAsync(room, large).ConfigureAwait(false);
@@ -62,7 +64,8 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
 
     private static MentionNames NamesOf(List<Member> members) => new(members.Select(member => (member.User, member.Name)));
 
-    private static Member MemberOf(DbDataReader row) => new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetInt64(3), row.GetInt64(4));
+    private static Member MemberOf(DbDataReader row) =>
+        new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetInt64(3), row.GetInt64(4));
 
     private async Task<ILookup<string, Member>> MembersAsync(List<string> ids)
     {

@@ -14,7 +14,7 @@ internal sealed class MentionTables(StoreAddress store)
     /// <summary>A row for each message and mentioned user. Its columns are those of <see cref="JournalMessage"/>.</summary>
     public string Mentions { get; } = store.Table(Name);
 
-    /// <summary>One row: the journal is resolved up to <c>position</c>. Each change sets a new <c>token</c>, which fences writers.</summary>
+    /// <summary>One row: the journal is resolved up to <c>position</c>. A new <c>token</c> fences writers.</summary>
     public string State { get; } = store.Table("ac_mention_state");
 
     public IReadOnlyList<string> Statements =>

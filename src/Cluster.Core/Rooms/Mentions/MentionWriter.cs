@@ -39,7 +39,8 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
             """);
         var next = await _reader.ReadAsync(
             statement,
-            row => (After: row.GetInt64(0), Token: row.GetInt64(1), Last: (Position: row.GetInt64(2), Created: row.GetInt64(3)), Rows: row.GetInt64(4)))
+            row => (After: row.GetInt64(0), Token: row.GetInt64(1),
+                Last: (Position: row.GetInt64(2), Created: row.GetInt64(3)), Rows: row.GetInt64(4)))
             .ConfigureAwait(false);
         if (next is not [var range]) return false;
 
@@ -57,12 +58,16 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
         return isFull;
     }
 
-    /// <summary>Deletes the rows of expired messages and of ended memberships, in the next slice of the table. No read returns them.</summary>
+    /// <summary>Deletes the rows of expired messages and of ended memberships, in the next slice of the table.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task TidyAsync(CancellationToken stop)
     {
         var slice = await _reader.ReadAsync(
-            new($"SELECT position, {_tables.IsObsolete} FROM {_tables.Mentions} m WHERE position > @after ORDER BY position LIMIT {RowsPerTidying}",
+            new(
+                $"""
+                SELECT position, {_tables.IsObsolete} FROM {_tables.Mentions} m
+                WHERE position > @after ORDER BY position LIMIT {RowsPerTidying}
+                """,
                 ("after", _tidied)),
             row => (Position: row.GetInt64(0), IsObsolete: row.GetBoolean(1))).ConfigureAwait(false);
         _tidied = slice.Count == RowsPerTidying ? slice[^1].Position - 1 : 0;

@@ -12,11 +12,13 @@ namespace ActorCluster.Rooms;
 internal sealed record MentionTail(long Position, List<JournalMessage> Found, List<long> Changed, bool IsPartial)
 {
     /// <summary>The condition that the stored mention <c>m</c> is neither outdated nor among <see cref="Found"/>.</summary>
-    public string IsCurrent => $"m.position + 0 <= {Position}" + (Changed.Count == 0 ? "" : $" AND m.position NOT IN ({string.Join(',', Changed)})");
+    public string IsCurrent =>
+        $"m.position + 0 <= {Position}" + (Changed.Count == 0 ? "" : $" AND m.position NOT IN ({string.Join(',', Changed)})");
 }
 
-/// <summary>Resolves for one read what the <see cref="MentionWriter"/> has not reached, which is usually the last second. Thread-safe.</summary>
-internal sealed class UnresolvedMentions(StoreAddress store, StoreReader reader, MentionSource source, MentionResolver resolver, DisplayNames names)
+/// <summary>Resolves for one read what the <see cref="MentionWriter"/> has not reached yet. Thread-safe.</summary>
+internal sealed class UnresolvedMentions(
+    StoreAddress store, StoreReader reader, MentionSource source, MentionResolver resolver, DisplayNames names)
 {
     private readonly string _journal = store.Table(JournalSchema.Journal);
     private readonly string _state = new MentionTables(store).State;
@@ -63,7 +65,11 @@ internal sealed class UnresolvedMentions(StoreAddress store, StoreReader reader,
     private async Task<List<(string Id, long After)>> NewestAsync(List<(string Id, long After)> rooms)
     {
         var spans = await reader.ReadAsync(
-            new($"SELECT w.id, w.after_seq, coalesce((SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = w.id), 0) FROM {source.Wanted}",
+            new(
+                $"""
+                SELECT w.id, w.after_seq, coalesce((SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = w.id), 0)
+                FROM {source.Wanted}
+                """,
                 MentionSource.WantedOf(rooms)),
             row => (Id: row.GetString(0), After: row.GetInt64(1), Head: row.GetInt64(2))).ConfigureAwait(false);
         var share = ShareOf(spans.Select(room => Math.Max(0, room.Head - room.After)), EventsMax);

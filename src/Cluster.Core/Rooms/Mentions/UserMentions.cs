@@ -58,7 +58,8 @@ internal sealed class UserMentions
             new($"SELECT w.id, count(*) FROM {_source.Wanted} {mentions} {WithMessage} WHERE {tail.IsCurrent} AND {IsShown} GROUP BY w.id",
                 ("user", user), MentionSource.WantedOf(unread.Select(room => (room.Key, room.Value))), _source.Oldest),
             row => KeyValuePair.Create(row.GetString(0), (int)row.GetInt64(1))).ConfigureAwait(false);
-        var counts = stored.Concat(tail.Found.CountBy(message => message.Id)).ToLookup(count => RoomJournal.RoomOf(count.Key), count => count.Value);
+        var counts = stored.Concat(tail.Found.CountBy(message => message.Id))
+            .ToLookup(count => RoomJournal.RoomOf(count.Key), count => count.Value);
 
         // A message may have come since the list was read.
         return rooms.ConvertAll(room => room with { Mentions = (int)Math.Min(room.Unread, counts[room.Room].Sum()) });
@@ -100,7 +101,8 @@ internal sealed class UserMentions
     /// <summary>The users for whom a message counts as an unread mention.</summary>
     public async Task<List<string>> UnreadByAsync(string room, long seq)
     {
-        if (await _source.FindAsync([(RoomJournal.IdOf(room), seq)]).ConfigureAwait(false) is not [{ Said.IsDeleted: false } message]) return [];
+        var found = await _source.FindAsync([(RoomJournal.IdOf(room), seq)]).ConfigureAwait(false);
+        if (found is not [{ Said.IsDeleted: false } message]) return [];
 
         // One row at least, whose first column says whether the table has the message as it reads now.
         var stored = await _reader.ReadAsync(
@@ -120,7 +122,8 @@ internal sealed class UserMentions
     }
 
     /// <summary>Those of some users who are members, have not read a message, and have not blocked its author.</summary>
-    public async Task<List<string>> UnreadByAsync(string room, long seq, string author, IReadOnlyCollection<string> users) => users.Count == 0
+    public async Task<List<string>> UnreadByAsync(
+        string room, long seq, string author, IReadOnlyCollection<string> users) => users.Count == 0
         ? []
         : await _reader.ReadAsync(
             new(
