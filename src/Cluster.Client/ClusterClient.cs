@@ -43,7 +43,7 @@ public sealed partial class ClusterClient : IAsyncDisposable
     public event Action<RoomItems>? ItemsReceived;
 
     /// <summary>
-    /// Raised when items of a room were skipped because the client was disconnected. This happens only if
+    /// Raised when items of a room were skipped: they have expired, or the client was disconnected and
     /// <see cref="ClusterClientOptions.NewestMax"/> is set.
     /// </summary>
     public event Action<RoomSkipped>? ItemsSkipped;

@@ -40,7 +40,12 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
         ApiProblem problem => problem,
         HostException { Kind: HostFailure.IdUsed } =>
             new("IdUsed", "This idempotency key was used for another request to this room. Give each request its own."),
-        _ => Failures.Of(cause) is { } failure ? new(failure) : null,
+        _ => Failures.Of(cause) switch
+        {
+            null => null,
+            { RetryAfterMs: Failures.AnyPause } failure => Later(failure.Code, failure.Message),
+            var failure => new(failure),
+        },
     };
 
     public static ApiProblem Later(string code, string message) => new(new Rejection(code, message) { RetryAfterMs = 1_000 });
@@ -52,7 +57,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
         if (Status == StatusCodes.Status401Unauthorized) response.Headers.WWWAuthenticate = "Bearer";
         if (rejection.RetryAfterMs is { } ms)
         {
-            response.Headers.RetryAfter = Math.Max(1, (ms + 999) / 1_000).ToString(CultureInfo.InvariantCulture);
+            response.Headers.RetryAfter = ((ms + 999) / 1_000).ToString(CultureInfo.InvariantCulture);
             response.Headers.Append("Access-Control-Expose-Headers", "Retry-After");
         }
         await response.Body.WriteAsync(ServerFrames.Write(w =>

@@ -165,7 +165,7 @@ export class ClusterClient {
 
   /** In order, each item once. A handler that throws ends the client. */
   onItems: (room: Room, items: Item[]) => void;
-  /** Items up to `after` were left out because of `newestMax`. */
+  /** Items up to `after` were left out because they have expired, or because of `newestMax`. */
   onSkipped: (room: Room, after: number) => void;
   /** The database was rolled back: drop the items after `after`. */
   onRewound: (room: Room, after: number) => void;
