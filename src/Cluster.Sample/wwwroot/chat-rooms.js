@@ -133,6 +133,7 @@ export class Rooms {
 
   async leave(room) {
     await this.#client.leave(room.key);
+    await this.#running?.catch(() => {}); // A list that was read before the leave would make this page join the room again.
     this.all.delete(room.key);
     this.onList();
   }
