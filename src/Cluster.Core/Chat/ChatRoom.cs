@@ -66,8 +66,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         EraseCommand erase => RoomDecision.Of([.. _kind == RoomKind.Direct ? ErasePartner(erase) : EraseMember(erase)]),
         _ when _blockers.Count > 0 && IsBlocked(command) => RoomRefusal.Blocked,
         CreateCommand or JoinCommand when _createdBy is null => Make(command),
-        SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User) =>
-            first.Found.Count < first.Files.Count ? RoomRefusal.NoSuchFile : new RoomDecision(first.ToEvent()) { First = new CreatedEvent(first.User) },
+        SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User) => Say(first, new CreatedEvent(first.User)),
         CreateCommand => RoomRefusal.RoomExists,
         JoinCommand join => Join(join),
         LeaveCommand leave => Leave(leave.User),
@@ -78,16 +77,13 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             _isClosed ? RoomRefusal.Closed : Change(pin, new RoomMember(pin.User, 0, RoomRole.Owner)),
         SayCommand { IsSystem: true } say when _createdBy is not null => _isClosed ? RoomRefusal.Closed : say.ToEvent(),
         SetDataCommand set when _createdBy is not null && MaySetData(set) => new DataSetEvent(set.User, set.Type, set.Data),
-        SayCommand say when _erased?.IsAbsent(say.User) == true => say.Found.Count < say.Files.Count
-            ? RoomRefusal.NoSuchFile
-            : new RoomDecision(say.ToEvent()) { First = new JoinedEvent(say.User) },
+        SayCommand say when _erased?.IsAbsent(say.User) == true => Say(say, new JoinedEvent(say.User)),
         _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,
         ManageCommand manage => Manage(manage, _members[manage.User].Role),
         DeleteCommand delete => Change(delete, _members[delete.User]),
         _ when _isClosed => RoomRefusal.Closed,
         SetDataCommand => RoomRefusal.NotAllowed,
-        SayCommand say when say.Found.Count < say.Files.Count => RoomRefusal.NoSuchFile,
-        SayCommand say => say.ToEvent(),
+        SayCommand say => Say(say),
         ChangeCommand change => Change(change, _members[change.User]),
         _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
     };
@@ -146,6 +142,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         Succession.Restore(snapshot.Charter);
         if (snapshot.Charter.FirstReadable.Count > 0) (_erased = new(_members)).Restore(snapshot.Charter);
     }
+
+    private static RoomDecision Say(SayCommand say, RoomEvent? first = null) =>
+        say.Found.Count < say.Files.Count ? RoomRefusal.NoSuchFile : new RoomDecision(say.ToEvent()) { First = first };
 
     private RoomDecision Block(BlockCommand block) =>
         RoomKey.PeopleOf(key) is not [_, _] both || !both.Contains(block.User) ? RoomRefusal.NotAllowed

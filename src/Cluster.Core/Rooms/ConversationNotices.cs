@@ -28,12 +28,13 @@ internal sealed class ConversationNotices(string room, RoomOwnerSetup setup, Jou
 
     public void Committed(StoredEvent stored, long seq)
     {
+        // A message has made its author a member. After a join command, the node that took it tells the user.
+        if (stored.Event is CreatedEvent or JoinedEvent && stored.Command == default) setup.Notice(stored.Event.User);
         switch (stored.Event)
         {
-            case CreatedEvent created:
+            case CreatedEvent:
                 _leftAt.Clear();
                 _mayBeHidden = false;
-                if (stored.Command == default) setup.Notice(created.User); // A first message has created it; a join tells the user itself.
                 break;
             case BlockedEvent blocked: // The other user's invitations go, or come back.
                 setup.Notice(blocked.User);

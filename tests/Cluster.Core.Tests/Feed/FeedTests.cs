@@ -86,6 +86,7 @@ public sealed class FeedTests(ITestOutputHelper output)
         using var connection = node.Get<IPresence>().Hold("online");
 
         await rooms.JoinAsync("lobby", "blocker");
+        await rooms.SayAsync(RoomName.Direct("eve", "blocker"), "eve", "just before the block");
         await rooms.BlockAsync("blocker", "eve");
         await rooms.SayAsync("lobby", "eve", "@blocker, @silent-film, `@silent` and https://example.org/@silent");
         await rooms.JoinAsync("lobby", "田中");
