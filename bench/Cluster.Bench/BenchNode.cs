@@ -70,6 +70,7 @@ internal sealed class BenchNode : IAsyncDisposable
         AkkaConfigurationBuilder WithWork(AkkaConfigurationBuilder akka) =>
             settings.Contains(Rows.BenchJob.Wanted) ? akka.WithJob<Rows.BenchJob>(Rows.BenchJob.Kind)
             : settings.Contains(Rows.Feeds.Wanted) ? akka.WithFeedHandler<Rows.Feeds.Handler>("bench")
+            : settings.Contains(Rows.SlowFeeds.Wanted) ? akka.WithFeedHandler<Rows.SlowFeeds.Handler>("bench")
             : akka;
     }
 

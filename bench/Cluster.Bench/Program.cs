@@ -9,6 +9,7 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["persist-postgres"] = Persist.PostgresAsync,
     ["persist-shared"] = Persist.SharedAsync,
     ["feed"] = Feeds.RunAsync,
+    ["feed-slow"] = SlowFeeds.RunAsync,
     ["chat"] = Chats.SqliteAsync,
     ["chat-postgres"] = Chats.PostgresAsync,
     ["overload"] = Overloads.RunAsync,

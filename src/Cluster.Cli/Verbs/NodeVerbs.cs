@@ -24,6 +24,7 @@ internal static class NodeVerbs
             "move", "Moves a room with its shard, or a conference. With --from STORE --to STORE: a database of the classic engine.",
             Word("room", isNeeded: false), Flag("--shard", "In place of a room."), Flag("--conference", "In place of a room."), To()),
         Jobs(),
+        Feed(),
         UserVerb.Make(View("erasures", "Shows the newest erasures, and how far they are.", Limit())),
         Bundle(),
     }.Select(NodeCall.WithOptions);
@@ -35,6 +36,17 @@ internal static class NodeVerbs
         verb.Add(Act("cancel", "Cancels one.", Word("id", isNeeded: false), Flag("--kind", "All of this kind that wait, in place of one.")));
         verb.Add(Act("retry", "Queues one again that has failed or was cancelled.", Word("id")));
         return verb;
+    }
+
+    private static Command Feed()
+    {
+        var verb = View("feed", "Shows feed handlers and webhooks, and the events at which they are stuck.", Limit());
+        verb.Add(ForStuck("retry", "Tries a stuck event again now."));
+        verb.Add(ForStuck("skip", "Gives up a stuck event: the handler does not get it, and its room goes on."));
+        return verb;
+
+        static Command ForStuck(string name, string does) =>
+            Verb(name, does, [Word("handler"), Word("event")], (given, asked) => new NodeCall(given).ActAsync($"feed-{name}", asked));
     }
 
     private static Command Bundle()

@@ -3,6 +3,7 @@ using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Controller;
 using ActorCluster.Controllers;
+using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Membership;
@@ -40,8 +41,11 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
         "cancel" => Change(action, asked.Id("id"), jobs.CancelAsync),
         "erase" => users.Erase(asked.Needed("user")),
         "retry" => Change(action, asked.Id("id"), jobs.RetryAsync),
+        "feed-retry" => new FeedOperations(node).Request(StuckRequest.Retry, asked),
+        "feed-skip" => new FeedOperations(node).Request(StuckRequest.Skip, asked),
         _ => throw new ArgumentException(
-            $"There is no action '{action}'; there are drain, undrain, forget, mode, settings, switch, move, submit, cancel, retry and erase."),
+            $"There is no action '{action}'; there are drain, undrain, forget, mode, settings, switch, move, submit, cancel, retry, erase, "
+            + "feed-retry and feed-skip."),
     };
 
     public static string WordsFor(IEnumerable<KeyValuePair<string, string?>> changes) => string.Join(", ", changes.Select(c => c.Value is null ? $"reset {c.Key}" : $"set {c.Key}={c.Value}"));

@@ -9,7 +9,7 @@ namespace ActorCluster.Admin;
 /// <summary><see cref="IOperator"/> over this node.</summary>
 internal sealed class Operator(NodeState node, AdminSources sources, Actions actions, Audit audit) : IOperator
 {
-    private static readonly string[] Overview = ["nodes", "usage", "conferences", "jobs", "events", "settings", "audit"];
+    private static readonly string[] Overview = ["nodes", "usage", "conferences", "jobs", "feed", "events", "settings", "audit"];
 
     public string ClusterId => node.Life?.Roster.Cluster ?? "";
 
@@ -36,8 +36,9 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
             ["store"] = StoreLocation.Describe(node.Store),
             ["configuration"] = Shown.Configuration(sources.Options),
         });
-        // What a job says is the program's, and may be anything.
+        // What a job or a feed handler says is the program's, and may be anything.
         foreach (var job in shown["jobs"]?.AsArray() ?? []) (job!["result"], job["error"]) = ("", "");
+        foreach (var stuck in shown["stuck"]?.AsArray() ?? []) stuck!["room"] = stuck["cause"] = null;
         return shown;
 
         void Add(JsonObject part)

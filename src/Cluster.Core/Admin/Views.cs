@@ -23,12 +23,13 @@ internal sealed class Views(NodeState node, AdminSources sources, StoreSession d
         "rooms" => await new RoomViews(node, db, asked, _most).RoomsAsync().ConfigureAwait(false),
         "conferences" => await new RoomViews(node, db, asked, _most).ConferencesAsync().ConfigureAwait(false),
         "jobs" => await JobsAsync(new JobTable(node.Store, db)).ConfigureAwait(false),
+        "feed" => await new FeedOperations(node).ViewAsync(db, _most).ConfigureAwait(false),
         "events" => await EventsAsync(new EventTable(node.Store, db)).ConfigureAwait(false),
         "settings" => Shown.Settings(await new SettingTable(node.Store, db).ReadAsync().ConfigureAwait(false)),
         "audit" => new() { ["audit"] = await new AuditTable(node.Store, db).NewestAsync(_most).ConfigureAwait(false) },
         "erasures" => await ErasuresAsync(new ErasureTable(node.Store)).ConfigureAwait(false),
         _ => throw new ArgumentException(
-            $"There is no view '{view}'; there are overview, nodes, usage, history, rooms, conferences, jobs, events, settings, audit, erasures and bundle."),
+            $"There is no view '{view}'; there are overview, nodes, usage, history, rooms, conferences, jobs, feed, events, settings, audit, erasures and bundle."),
     };
 
     /// <summary>The user is named by <c>of</c>, because a server may know its caller by <c>user</c> in the query.</summary>

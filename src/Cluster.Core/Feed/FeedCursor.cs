@@ -31,12 +31,18 @@ internal sealed class FeedCursor(StoreLine line, string name)
     public Task TouchAsync() =>
         line.WriteAsync(db => db.RunAsync($"UPDATE {_cursors} SET seen_at = {line.Store.Sql.NowMs} WHERE name = @name", ("name", name)));
 
-    /// <summary>Moves it to a row. False if another node has moved it, or if the database has lost that row and may reuse its position.</summary>
+    /// <summary>Moves it. False if another node has moved it, or if the database has lost rows and may reuse their positions.</summary>
+    /// <param name="from">Where it must be.</param>
+    /// <param name="to">Its new position.</param>
+    /// <param name="witness">The newest row that was read, which must still exist.</param>
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
-    public async Task<bool> TryMoveAsync(long from, FeedRow to) => await line.WriteAsync(db => db.RunAsync(
+    public Task<bool> TryMoveAsync(long from, long to, FeedRow witness) => line.WriteAsync(db => TryMoveAsync(db, from, to, witness));
+
+    /// <summary>The same within a transaction.</summary>
+    public async Task<bool> TryMoveAsync(StoreSession db, long from, long to, FeedRow witness) => await db.RunAsync(
         $"""
         UPDATE {_cursors} SET position = @to
-        WHERE name = @name AND position = @from AND EXISTS (SELECT 1 FROM {_journal} WHERE ordering = @to AND created = @created)
+        WHERE name = @name AND position = @from AND EXISTS (SELECT 1 FROM {_journal} WHERE ordering = @witness AND created = @created)
         """,
-        ("name", name), ("from", from), ("to", to.Position), ("created", to.Created))).ConfigureAwait(false) == 1;
+        ("name", name), ("from", from), ("to", to), ("witness", witness.Position), ("created", witness.Created)).ConfigureAwait(false) == 1;
 }

@@ -1,101 +1,114 @@
-using System.Diagnostics;
 using ActorCluster.Commands;
 using ActorCluster.Common;
-using ActorCluster.Controller;
 using ActorCluster.Notifications;
 using ActorCluster.Rooms;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Feed;
 
-/// <summary>Gives one event to a handler, again and again until that succeeds. Thread-safe.</summary>
+/// <summary>Makes one attempt to give an event to a handler. Thread-safe.</summary>
 internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServiceProvider services, ILogger log)
 {
     private const int AbandonedCallsMax = 100;
-    private const int FailuresBeforeWarning = 3;
 
-    /// <summary>A message that has waited longer in memory is read again, because it may have been deleted since.</summary>
-    private static readonly TimeSpan s_freshFor = TimeSpan.FromSeconds(1);
+    private readonly ApplicationCalls _calls = CallsOf(setup, services);
 
-    private readonly ApplicationCalls _calls = new(services, setup.Options.Timeout, setup.Options.Concurrency + AbandonedCallsMax);
-    private readonly ReceiverPause _receiver = new();
+    /// <summary>An event that hangs at each attempt would otherwise use up the calls of all rooms.</summary>
+    private readonly ApplicationCalls _lateCalls = CallsOf(setup, services);
 
-    public string? Warning { get; set; }
+    private volatile ReceiverPause _receiver = new();
 
-    /// <param name="row">The event.</param>
-    /// <param name="readAt">When it was read, as a timestamp.</param>
-    /// <param name="term">Nothing is delivered once it is over.</param>
-    /// <param name="cancel">The only way in which it ends without success.</param>
-    public async Task DeliverAsync(FeedRow row, long readAt, ControllerTerm term, CancellationToken cancel)
+    /// <summary>How long the receiver still wants no request; zero or less for none.</summary>
+    public TimeSpan Pause => _receiver.Left;
+
+    public void EndPause() => _receiver = new ReceiverPause();
+
+    /// <summary>Returns null if the event is done, and else the failure.</summary>
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    public async Task<StuckEvent?> AttemptAsync(FeedTurn turn, FeedRow row, CancellationToken cancel)
     {
-        RestartPause? pauses = null;
-        var served = setup.Recipients is null ? null : new HashSet<string>(StringComparer.Ordinal);
-        for (var failures = 1; ; failures++)
+        try
+        {
+            if (await EventOfAsync(row).ConfigureAwait(false) is not { } happened) return null;
+            if (setup.Recipients is null) await CallAsync(turn, happened, "", cancel).ConfigureAwait(false);
+            else await CallForEachAsync(turn, happened, cancel).ConfigureAwait(false);
+            return null;
+        }
+        catch (Exception cause)
         {
             cancel.ThrowIfCancellationRequested();
-            await _receiver.WaitAsync(cancel).ConfigureAwait(false);
-            if (term.IsOver) await Task.Delay(Timeout.Infinite, cancel).ConfigureAwait(false);
-            try
-            {
-                if (await CurrentAsync(row, readAt, cancel).ConfigureAwait(false) is not { } happened) return;
-                await (served is null ? CallAsync(happened, "", cancel) : CallForEachAsync(happened, served, cancel)).ConfigureAwait(false);
-                return;
-            }
-            catch (Exception cause) when (!cancel.IsCancellationRequested)
-            {
-                _receiver.Note(cause);
-                Report(cause, isLasting: failures >= FailuresBeforeWarning || _receiver.Left > RestartPause.Longest);
-                pauses ??= new RestartPause(TimeSpan.FromMilliseconds(250));
-                await Task.Delay(pauses.After(TimeSpan.Zero), cancel).ConfigureAwait(false);
-            }
+            _receiver.Note(cause);
+            var stuck = StuckEvent.After(turn.Stuck, row, cause, DateTimeOffset.UtcNow);
+            if (_calls.IsTimeToReport())
+                log.FeedFailed(cause, setup.Name, stuck.Id, OneLine.Of(stuck.Room), stuck.Seq, stuck.Attempts, stuck.Since);
+            return stuck;
         }
     }
 
-    public void Report(Exception cause, bool isLasting)
+    /// <summary>Logs a failure that is not of one event.</summary>
+    public void Report(Exception cause)
     {
-        if (_calls.IsTimeToReport()) log.FeedFailed(cause, setup.Name);
-        if (isLasting) Warning = $"Feed handler {setup.Name} keeps failing, and later events wait for it. The log has the cause.";
+        if (_calls.IsTimeToReport()) log.FeedNotRead(cause, setup.Name);
     }
 
-    /// <summary>The event as it reads now, once it is due; null if the handler does not want it.</summary>
-    private async ValueTask<FeedEvent?> CurrentAsync(FeedRow row, long readAt, CancellationToken cancel)
+    public void ReportSkipped(StuckEvent stuck) =>
+        log.FeedSkipped(setup.Name, stuck.Id, OneLine.Of(stuck.Room), stuck.Seq, stuck.Attempts);
+
+    private static ApplicationCalls CallsOf(FeedSetup setup, IServiceProvider services) =>
+        new(services, setup.Options.Timeout, setup.Options.Concurrency + AbandonedCallsMax);
+
+    /// <summary>Null if the handler does not want it.</summary>
+    private async ValueTask<FeedEvent?> EventOfAsync(FeedRow row)
     {
-        var (room, item) = (row.Room!, row.Item!);
-        var happened = FeedEvent.Of(room, item);
-        if (setup.Wants?.Invoke(happened) == false) return null;
-        if (setup.Delay > TimeSpan.Zero && happened.Entry.At + setup.Delay - DateTimeOffset.UtcNow is { Ticks: > 0 } early)
-            await Task.Delay(early < setup.Delay ? early : setup.Delay, cancel).ConfigureAwait(false); // The room's node may have a fast clock.
-        var current = item.Event switch
+        var room = row.Room!;
+        var item = row.Item ?? throw new InvalidDataException($"The event cannot be read. {row.Fault}");
+        if (item.Event is EditedEvent edit)
         {
-            EditedEvent edit => edit.WithContentOf((await journal.FindAsync(room, edit.Of).ConfigureAwait(false))?.Event, item.Seq),
-            SaidEvent when Stopwatch.GetElapsedTime(readAt) > s_freshFor => (await journal.FindAsync(room, item.Seq).ConfigureAwait(false))?.Event,
-            _ => null,
-        };
-        if (current is not null) happened = FeedEvent.Of(room, item with { Event = current });
+            var message = await journal.FindAsync(room, edit.Of).ConfigureAwait(false);
+            item = item with { Event = edit.WithContentOf(message?.Event, item.Seq) };
+        }
+
+        var happened = FeedEvent.Of(room, item);
         return setup.Wants?.Invoke(happened) == false ? null : happened;
     }
 
     /// <summary>Each recipient has a time limit of their own, and a retry goes on with the one that failed.</summary>
-    private async Task CallForEachAsync(FeedEvent happened, HashSet<string> served, CancellationToken cancel)
+    private async Task CallForEachAsync(FeedTurn turn, FeedEvent happened, CancellationToken cancel)
     {
         foreach (var user in await setup.Recipients!(services, happened, cancel).ConfigureAwait(false))
         {
-            if (!served.Contains(user)) await CallAsync(happened, user, cancel).ConfigureAwait(false);
-            served.Add(user);
+            if (!turn.Served.Contains(user)) await CallAsync(turn, happened, user, cancel).ConfigureAwait(false);
+            turn.Served.Add(user);
         }
     }
 
-    private Task<bool> CallAsync(FeedEvent happened, string recipient, CancellationToken cancel) => _calls.RunAsync(
-        async (scope, limit) =>
-        {
-            await setup.Handle(scope, happened, recipient, limit).ConfigureAwait(false);
-            return true;
-        },
-        cancel);
+    private Task<bool> CallAsync(FeedTurn turn, FeedEvent happened, string recipient, CancellationToken cancel) =>
+        (turn.Stuck is { IsLasting: true } ? _lateCalls : _calls).RunAsync(
+            async (scope, limit) =>
+            {
+                await setup.Handle(scope, happened, recipient, limit).ConfigureAwait(false);
+                return true;
+            },
+            cancel);
 }
 
 internal static partial class FeedLog
 {
-    [LoggerMessage(2310, LogLevel.Warning, "Feed handler {Name} failed, and gets the same event again. Further failures are logged every 10 s.")]
-    public static partial void FeedFailed(this ILogger log, Exception cause, string name);
+    [LoggerMessage(
+        2310,
+        LogLevel.Warning,
+        "Feed handler {Name} failed at event {Event} ({Room}, seq {Seq}) in attempt {Attempts} since {Since:u}, "
+        + "and gets it again. Further failures are logged every 10 s.")]
+    public static partial void FeedFailed(
+        this ILogger log, Exception cause, string name, Guid @event, string room, long seq, int attempts, DateTimeOffset since);
+
+    [LoggerMessage(
+        2340,
+        LogLevel.Information,
+        "Feed handler {Name} skips event {Event} ({Room}, seq {Seq}) after {Attempts} attempts, as an operator has asked.")]
+    public static partial void FeedSkipped(this ILogger log, string name, Guid @event, string room, long seq, int attempts);
+
+    [LoggerMessage(
+        2341, LogLevel.Warning, "Feed handler {Name} cannot follow the journal. Further failures are logged every 10 s.")]
+    public static partial void FeedNotRead(this ILogger log, Exception cause, string name);
 }

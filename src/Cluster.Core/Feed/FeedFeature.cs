@@ -15,10 +15,15 @@ namespace ActorCluster.Feed;
 internal sealed class FeedFeature(NodeState node, ControllerRegistry controllers, RoomJournal journal, PresenceFeature presence)
     : NodeFeature, IPreparationStep
 {
+    public static readonly IReadOnlyList<Migration> Tables =
+        [new("feed", 1, store => [new FeedProgressTable(store).Statement, new StuckTable(store).Statement])];
+
     private const int NameCharactersMax = 59;
 
     private readonly List<FeedSetup> _setups = [];
     private readonly Dictionary<string, FeedPump> _pumps = [];
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
 
     public override IEnumerable<string?> Warnings => _pumps.Values.Select(pump => pump.Warning);
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -6,28 +7,38 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Feed;
 
-/// <summary>The controller of one feed handler: reads the journal, delivers, and moves the cursor.</summary>
+/// <summary>The controller of one feed handler. It keeps a <see cref="FeedRun"/> going, and reports on it.</summary>
 internal sealed class FeedPump(FeedSetup setup, StoreAddress store, RoomJournal journal, IServiceProvider services, ILogger log) : IController
 {
-    private static readonly TimeSpan s_busyPause = TimeSpan.FromMilliseconds(40);
-    private static readonly TimeSpan s_idlePause = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan s_saveEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_restartPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_touchEvery = TimeSpan.FromHours(1);
 
     private readonly FeedDelivery _delivery = new(setup, journal, services, log);
-    private long _behindSince;
     private long? _touchedAt;
     private volatile bool _isRunning;
 
-    /// <summary>The age of the oldest event that is not handled, in seconds; null while it runs on another node.</summary>
-    public double? Lag => !_isRunning ? null
-        : Volatile.Read(ref _behindSince) is > 0 and var since ? Math.Max(0, TimeSpan.FromTicks(DateTime.UtcNow.Ticks - since).TotalSeconds)
-        : 0;
+    /// <summary>The last run that has made a step. It stays while the next ones fail.</summary>
+    private volatile FeedRun? _run;
 
-    public string? Warning => _isRunning ? _delivery.Warning : null;
+    private volatile Outage? _outage;
+
+    /// <summary>The age of the oldest event that is not handled, in seconds; null while it runs on another node.</summary>
+    public double? Lag
+    {
+        get
+        {
+            if (!_isRunning) return null;
+            var since = _run?.BehindSince is > 0 and var written ? written : _outage?.Since;
+            return Math.Max(0, TimeSpan.FromTicks(DateTime.UtcNow.Ticks - since ?? 0).TotalSeconds);
+        }
+    }
+
+    public string? Warning => !_isRunning ? null : _outage?.Warning ?? (_run is { } run ? WarningOf(run.Backlog) : null);
 
     public async Task RunAsync(ControllerTerm term, CancellationToken stop)
     {
+        _run = null;
+        _outage = null;
         _isRunning = true;
         try
         {
@@ -40,85 +51,67 @@ internal sealed class FeedPump(FeedSetup setup, StoreAddress store, RoomJournal 
         }
     }
 
+    private string? WarningOf(FeedBacklog backlog)
+    {
+        var isPausedLong = _delivery.Pause > RestartPause.Longest;
+        var oldest = backlog.Heads().Select(turn => turn.Stuck).OfType<StuckEvent>()
+            .FirstOrDefault(stuck => stuck.IsLasting || isPausedLong);
+        var others = isPausedLong ? " All other rooms wait too, for the receiver's Retry-After."
+            : backlog.IsFull ? $" All other rooms wait too, because {FeedBacklog.RoomsMax} rooms are behind."
+            : "";
+        return oldest is null ? null : oldest.Warning(setup.Name) + others;
+    }
+
     private async Task KeepFollowingAsync(ControllerTerm term, CancellationToken stop)
     {
         await using var line = new StoreLine(store);
-        var cursor = new FeedCursor(line, setup.Name);
         while (true)
         {
             try
             {
-                await FollowAsync(cursor, term, stop).ConfigureAwait(false);
+                await FollowAsync(line, term, stop).ConfigureAwait(false);
+            }
+            catch (FeedOutdatedException)
+            {
+                stop.ThrowIfCancellationRequested();
             }
             catch (Exception cause) when (!stop.IsCancellationRequested && cause is not OperationCanceledException)
             {
-                Interlocked.CompareExchange(ref _behindSince, DateTime.UtcNow.Ticks, 0);
                 // The node itself reports that the database is unavailable.
-                if (cause is not StoreUnavailableException && !StoreErrors.IsOfTheStore(cause)) _delivery.Report(cause, isLasting: true);
-                await Task.Delay(s_saveEvery, stop).ConfigureAwait(false);
+                var isOwn = cause is not StoreUnavailableException && !StoreErrors.IsOfTheStore(cause);
+                if (isOwn) _delivery.Report(cause);
+                var warning = $"Feed handler {setup.Name} cannot follow the journal, and all events wait. The log has the cause.";
+                _outage = new Outage(_outage?.Since ?? DateTime.UtcNow.Ticks, isOwn ? warning : null);
+                await Task.Delay(s_restartPause, stop).ConfigureAwait(false);
             }
         }
     }
 
-    /// <summary>Returns when the stored cursor must be read again.</summary>
-    private async Task FollowAsync(FeedCursor cursor, ControllerTerm term, CancellationToken stop)
+    /// <summary>Returns when the stored progress must be read again.</summary>
+    private async Task FollowAsync(StoreLine line, ControllerTerm term, CancellationToken stop)
     {
         var losses = journal.Losses;
-        var reader = new FeedReader(store);
-        var position = await cursor.LoadAsync().ConfigureAwait(false);
-        for (var emptyReads = 0L; losses == journal.Losses;)
+        await using var run = new FeedRun(setup, line, _delivery, term, stop);
+        await run.LoadAsync().ConfigureAwait(false);
+        while (losses == journal.Losses)
         {
-            var began = Stopwatch.GetTimestamp();
-            await TouchIfDueAsync(cursor).ConfigureAwait(false);
-            var rows = await reader.ReadAsync(position).ConfigureAwait(false);
-            if (rows.Count > 0)
-            {
-                if (!await DeliverAllAsync(rows, position, cursor, term, stop).ConfigureAwait(false)) return;
-                position = rows[^1].Position;
-            }
-            Volatile.Write(ref _behindSince, rows.Count == FeedReader.RowsMax ? rows[^1].Created : reader.HeldBackSince);
-            _delivery.Warning = null;
-            emptyReads = rows.Count > 0 || reader.HeldBackSince > 0 ? 0 : emptyReads + 1;
-            var pause = (emptyReads > 100 ? s_idlePause : s_busyPause) - Stopwatch.GetElapsedTime(began);
-            await Task.Delay(rows.Count == FeedReader.RowsMax || pause < TimeSpan.Zero ? TimeSpan.Zero : pause, stop).ConfigureAwait(false);
+            await TouchIfDueAsync(line).ConfigureAwait(false);
+            var pause = await run.StepAsync().ConfigureAwait(false);
+            stop.ThrowIfCancellationRequested();
+            _run = run;
+            _outage = null;
+            await Task.Delay(pause, stop).ConfigureAwait(false);
         }
     }
 
-    /// <summary>Moves the cursor once a second and at the end; false if it was not where it should be.</summary>
-    private async Task<bool> DeliverAllAsync(List<FeedRow> rows, long position, FeedCursor cursor, ControllerTerm term, CancellationToken stop)
-    {
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        var cancel = ending.Token;
-        var batch = new FeedBatch(rows);
-        var readAt = Stopwatch.GetTimestamp();
-        var running = batch.RunAsync(setup.Options.Concurrency, row => _delivery.DeliverAsync(row, readAt, term, cancel));
-        try
-        {
-            for (var saved = 0; saved < rows.Count;)
-            {
-                Volatile.Write(ref _behindSince, rows[saved].Created);
-                await running.WaitAsync(s_saveEvery, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                stop.ThrowIfCancellationRequested();
-                if (running.IsCompleted) await running.ConfigureAwait(false);
-                await TouchIfDueAsync(cursor).ConfigureAwait(false);
-                if (batch.Done is var done && done == saved) continue;
-                if (!await cursor.TryMoveAsync(position, rows[done - 1]).ConfigureAwait(false)) return false;
-                position = rows[done - 1].Position;
-                saved = done;
-            }
-            return true;
-        }
-        finally
-        {
-            await ending.CancelAsync().ConfigureAwait(false);
-            await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
-
-    private async Task TouchIfDueAsync(FeedCursor cursor)
+    private async Task TouchIfDueAsync(StoreLine line)
     {
         if (_touchedAt is { } last && Stopwatch.GetElapsedTime(last) < s_touchEvery) return;
-        await cursor.TouchAsync().ConfigureAwait(false);
+        await new FeedCursor(line, setup.Name).TouchAsync().ConfigureAwait(false);
         _touchedAt = Stopwatch.GetTimestamp();
     }
+
+    /// <param name="Since">When the runs began to fail, in ticks.</param>
+    /// <param name="Warning">Null if the database is unavailable.</param>
+    private sealed record Outage(long Since, string? Warning);
 }

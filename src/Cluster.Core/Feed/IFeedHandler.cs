@@ -13,9 +13,9 @@ namespace ActorCluster.Feed;
 /// </summary>
 public interface IFeedHandler
 {
-    /// <summary>Handles one event. If it throws or takes too long, it is called again with the same event, and the feed waits.</summary>
+    /// <summary>Handles one event. If it throws or takes too long, it is called again with the same event, and its room waits.</summary>
     /// <param name="feedEvent">The event. Use <see cref="FeedEvent.Id"/> to recognize one that comes again.</param>
-    /// <param name="cancel">Cancelled when the time limit has passed, or when the feed moves to another node.</param>
+    /// <param name="cancel">Cancelled when the time limit has passed, when an operator skips the event, or when the feed moves to another node.</param>
     Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel);
 }
 
@@ -43,10 +43,12 @@ public sealed record FeedEvent(string Room, RoomEntry Entry)
     internal static FeedEvent Of(string room, RoomItem item) =>
         new(room, RoomEntry.From(item)) { Conference = ConferenceKey.Is(room) ? ConferenceEntry.From(item) : null, Source = item.Event };
 
+    internal Guid IdFor(string user) => IdOf(Room, Entry.Seq, Entry.At.ToUnixTimeMilliseconds(), user);
+
     /// <summary>The time is part of it, because a database that was restored gives the same sequence numbers to other events.</summary>
-    internal Guid IdFor(string user)
+    internal static Guid IdOf(string room, long seq, long atUnixMs, string user)
     {
-        var identity = string.Create(CultureInfo.InvariantCulture, $"{Room}\n{Entry.Seq}\n{Entry.At.ToUnixTimeMilliseconds()}\n{user}");
+        var identity = string.Create(CultureInfo.InvariantCulture, $"{room}\n{seq}\n{atUnixMs}\n{user}");
         return new Guid(SHA256.HashData(Encoding.UTF8.GetBytes(identity)).AsSpan(0, 16));
     }
 }

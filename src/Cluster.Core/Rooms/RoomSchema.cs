@@ -29,11 +29,14 @@ internal static class RoomSchema
     /// <summary>A feed handler that has not run for so long no longer holds back the retention.</summary>
     public static readonly TimeSpan FeedAbandonedAfter = TimeSpan.FromDays(7);
 
+    /// <summary>The condition that a row of <see cref="FeedCursors"/> is not abandoned.</summary>
+    public static string IsFeedInUse(StoreAddress store) => $"seen_at > {store.Sql.NowMs} - {(long)FeedAbandonedAfter.TotalMilliseconds}";
+
     /// <summary>The condition that all feed handlers have had a row of the journal.</summary>
     public static string IsFed(StoreAddress store) =>
         $"""
         ordering <= coalesce(
-            (SELECT min(position) FROM {store.Table(FeedCursors)} WHERE seen_at > {store.Sql.NowMs} - {(long)FeedAbandonedAfter.TotalMilliseconds}),
+            (SELECT min(position) FROM {store.Table(FeedCursors)} WHERE {IsFeedInUse(store)}),
             {long.MaxValue})
         """;
 

@@ -51,6 +51,17 @@ export const DEEDS = {
       follows: t('What it has done so far stays done.'), action: 'cancel', body: { id },
     }
     : { label: t('Retry'), question: t('Queue {kind} {id} again?', { kind, id: `${id}` }), action: 'retry', body: { id } }],
+  stuck: ({ handler, room, seq, event }) => [
+    {
+      label: t('Retry'), question: t('Give event {seq} of {room} to {handler} again now?', { seq: `${seq}`, room, handler }),
+      action: 'feed-retry', body: { handler, event },
+    },
+    {
+      label: t('Skip'), question: t('Skip event {seq} of {room} for {handler}?', { seq: `${seq}`, room, handler }),
+      follows: t('The handler will not get this event. The later events of its room follow.'),
+      action: 'feed-skip', body: { handler, event },
+    },
+  ],
   settings: ({ key, value, from }) => [
     ...from === 'operator'
       ? [{ label: t('Reset'), question: t('Let the configuration decide {key} again?', { key }), action: 'settings', body: { [key]: null } }]

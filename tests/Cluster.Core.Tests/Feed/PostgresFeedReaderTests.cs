@@ -67,9 +67,9 @@ public sealed class PostgresFeedReaderTests(PostgresServer server) : IClassFixtu
         store.Execute(Insert(store, "room/first"));
         var row = Assert.Single(await new FeedReader(store.Address).ReadAsync(0));
 
-        Assert.False(await cursor.TryMoveAsync(0, row with { Created = row.Created + 1 }));
-        Assert.True(await cursor.TryMoveAsync(0, row));
-        Assert.False(await cursor.TryMoveAsync(0, row));
+        Assert.False(await cursor.TryMoveAsync(0, row.Position, row with { Created = row.Created + 1 }));
+        Assert.True(await cursor.TryMoveAsync(0, row.Position, row));
+        Assert.False(await cursor.TryMoveAsync(0, row.Position, row));
     }
 
     private TestStore NewPostgres()

@@ -1,0 +1,46 @@
+using System.Globalization;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Feed;
+
+/// <summary>How far a handler has come. A waiting room holds the cursor back; this says what is done beyond it.</summary>
+/// <param name="ReadTo">All events up to this position are done, except in the rooms that wait.</param>
+/// <param name="Waiting">The position of the first waiting event of each such room, ascending.</param>
+internal sealed record FeedProgress(long ReadTo, IReadOnlyList<long> Waiting)
+{
+    /// <summary>The position up to which all events are done.</summary>
+    public long Cursor => Waiting.Count > 0 ? Waiting[0] - 1 : ReadTo;
+
+    public bool IsSameAs(FeedProgress other) => ReadTo == other.ReadTo && Waiting.SequenceEqual(other.Waiting);
+}
+
+/// <summary>One row for each handler, with its <see cref="FeedProgress"/> when rooms last waited.</summary>
+internal sealed class FeedProgressTable(StoreAddress store)
+{
+    private readonly string _table = store.Table("ac_feed_progress");
+
+    public string Statement =>
+        $"CREATE TABLE IF NOT EXISTS {_table}(name TEXT PRIMARY KEY, read_to BIGINT NOT NULL, waiting TEXT NOT NULL)";
+
+    /// <summary>A row counts only with the cursor that was saved with it: 0.2.1 moves the cursor alone.</summary>
+    public async Task<FeedProgress> LoadAsync(StoreSession db, string name, long cursor)
+    {
+        var stored = await db.ReadAsync(
+            row => new FeedProgress(row.GetInt64(0), [.. row.GetString(1).Split(',').Select(Parse)]),
+            $"SELECT read_to, waiting FROM {_table} WHERE name = @name",
+            ("name", name)).ConfigureAwait(false);
+        return stored.Find(progress => progress.Cursor == cursor) ?? new FeedProgress(cursor, []);
+    }
+
+    /// <summary>Without waiting rooms the cursor says it all, and nothing is written.</summary>
+    public Task SaveAsync(StoreSession db, string name, FeedProgress progress) => progress.Waiting.Count == 0
+        ? Task.CompletedTask
+        : db.RunAsync(
+            $"""
+            INSERT INTO {_table}(name, read_to, waiting) VALUES(@name, @readTo, @waiting)
+            ON CONFLICT (name) DO UPDATE SET read_to = excluded.read_to, waiting = excluded.waiting
+            """,
+            ("name", name), ("readTo", progress.ReadTo), ("waiting", FeedReader.ListOf(progress.Waiting)));
+
+    private static long Parse(string position) => long.Parse(position, CultureInfo.InvariantCulture);
+}

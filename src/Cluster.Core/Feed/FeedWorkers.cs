@@ -1,0 +1,134 @@
+using System.Diagnostics;
+using ActorCluster.Controller;
+
+namespace ActorCluster.Feed;
+
+/// <summary>Delivers the events of a backlog. A worker lives for as long as it finds a turn. One call at a time.</summary>
+internal sealed class FeedWorkers : IAsyncDisposable
+{
+    private readonly long _origin = Stopwatch.GetTimestamp();
+    private readonly List<Task> _workers = [];
+    private readonly CancellationTokenSource _ending;
+    private readonly FeedSetup _setup;
+    private readonly FeedDelivery _delivery;
+    private readonly FeedReader _reader;
+    private readonly ControllerTerm _term;
+    private readonly FreshRows _rows;
+
+    public FeedWorkers(FeedSetup setup, FeedDelivery delivery, FeedReader reader, ControllerTerm term, CancellationToken stop)
+    {
+        _setup = setup;
+        _delivery = delivery;
+        _reader = reader;
+        _term = term;
+        _ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Backlog = new FeedBacklog(setup.Options.Concurrency);
+        _rows = new FreshRows(reader, Backlog);
+    }
+
+    public FeedBacklog Backlog { get; }
+
+    private TimeSpan Now => Stopwatch.GetElapsedTime(_origin);
+
+    /// <summary>Adds the rooms that waited when an earlier run saved its progress.</summary>
+    public async Task ResumeAsync(List<FeedRow> heads, long readTo, List<StuckEvent> stuck)
+    {
+        foreach (var head in heads)
+        {
+            var failure = stuck.Find(known => known.Position == head.Position);
+            var turn = Backlog.Resume(head, DueAt(head) ?? TimeSpan.Zero, readTo, failure);
+            if (failure is not null) await RefillAsync(turn).ConfigureAwait(false); // It may be skipped before it runs.
+        }
+    }
+
+    /// <summary>Adds the next rows of the journal.</summary>
+    public void Add(List<FeedRow> rows)
+    {
+        _rows.Add(rows);
+        foreach (var row in rows)
+        {
+            if (DueAt(row) is { } dueAt) Backlog.Add(row, dueAt);
+        }
+    }
+
+    /// <summary>Starts the turns that are due, and returns when all workers have ended or the time is over.</summary>
+    /// <exception cref="System.Data.Common.DbException">The database was unavailable to a worker.</exception>
+    /// <exception cref="FeedOutdatedException">It has lost an event.</exception>
+    public async Task WorkAsync(TimeSpan within)
+    {
+        var cancel = _ending.Token;
+        _rows.DropStale();
+        while (Take(cancel) is { } turn) _workers.Add(Task.Run(() => RunAsync(turn, cancel), CancellationToken.None));
+
+        // Not WhenAll: each call would leave a continuation on a worker that runs for long.
+        var until = Now + within;
+        foreach (var worker in _workers)
+        {
+            if (until - Now is not { Ticks: > 0 } left) break;
+            await worker.WaitAsync(left, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        foreach (var ended in _workers.FindAll(worker => worker.IsCompleted))
+        {
+            _workers.Remove(ended);
+            await ended.ConfigureAwait(false);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _ending.CancelAsync().ConfigureAwait(false);
+        await Task.WhenAll(_workers).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _ending.Dispose();
+    }
+
+    private FeedTurn? Take(CancellationToken cancel) =>
+        cancel.IsCancellationRequested || _delivery.Pause > TimeSpan.Zero ? null : Backlog.Take(Now);
+
+    private async Task RunAsync(FeedTurn first, CancellationToken cancel)
+    {
+        for (var turn = first; turn is not null; turn = Take(cancel))
+        {
+            await RefillAsync(turn).ConfigureAwait(false);
+            var row = await _rows.TakeAsync(turn.Slot).ConfigureAwait(false);
+            if (_term.IsOver) await Task.Delay(Timeout.Infinite, cancel).ConfigureAwait(false);
+            var attempt = turn.Skipped is { } skipped
+                ? RetryAsync(turn, row, skipped.Task, cancel)
+                : _delivery.AttemptAsync(turn, row, cancel);
+            Backlog.Finish(turn, await attempt.ConfigureAwait(false), Now);
+        }
+    }
+
+    /// <summary>An attempt that is cancelled if an operator skips the event.</summary>
+    private async Task<StuckEvent?> RetryAsync(FeedTurn turn, FeedRow row, Task skipped, CancellationToken cancel)
+    {
+        if (skipped.IsCompleted) return null;
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var attempt = _delivery.AttemptAsync(turn, row, ending.Token);
+        if (await Task.WhenAny(attempt, skipped).ConfigureAwait(false) == attempt) return await attempt.ConfigureAwait(false);
+        await ending.CancelAsync().ConfigureAwait(false);
+        await ((Task)attempt).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return null;
+    }
+
+    private async ValueTask RefillAsync(FeedTurn turn)
+    {
+        while (Backlog.RefillFor(turn) is { } refill)
+        {
+            _ending.Token.ThrowIfCancellationRequested();
+            var rows = await _reader.OfRoomAsync(refill.Lane.Room, refill.AfterSeq, refill.UpTo, refill.Count).ConfigureAwait(false);
+            _rows.Add(rows);
+            Backlog.Refill(refill, rows, DueAt);
+        }
+    }
+
+    /// <summary>Null if the row is nothing for the handler. One that cannot be read may be, so it gets stuck.</summary>
+    private TimeSpan? DueAt(FeedRow row)
+    {
+        if (row.Room is null) return null;
+        if (row.Item is not null && _setup.Wants?.Invoke(FeedEvent.Of(row.Room, row.Item)) == false) return null;
+        if (_setup.Delay <= TimeSpan.Zero) return TimeSpan.Zero;
+        var early = DateTimeOffset.FromUnixTimeMilliseconds(row.AtUnixMs) + _setup.Delay - DateTimeOffset.UtcNow;
+        return Now + (early < _setup.Delay ? early : _setup.Delay); // The room's node may have a fast clock.
+    }
+}

@@ -1,0 +1,217 @@
+using System.Collections.Concurrent;
+using ActorCluster.ChatRooms;
+using ActorCluster.Feed;
+using ActorCluster.Hosting;
+using ActorCluster.Tests.Admin;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Notifications;
+using ActorCluster.Tests.Shared;
+using ActorCluster.Users;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Feed;
+
+public sealed class StuckRoomTests(ITestOutputHelper output)
+{
+    private readonly ConcurrentQueue<FeedEvent> _begun = [];
+    private readonly ConcurrentQueue<FeedEvent> _handled = [];
+    private readonly ConcurrentDictionary<string, TaskCompletionSource> _gates = [];
+    private bool _hasHandler = true;
+
+    [Fact]
+    public async Task Other_rooms_pass_a_slow_call()
+    {
+        await using var net = Net(concurrency: 2);
+        var rooms = (await net.StartInOrderAsync("ann"))[0].Rooms;
+        await SayAsync(rooms, "busy", "slow", "second");
+        await BegunAsync("slow");
+
+        await SayAsync(rooms, "lobby", "other");
+        await HandledAsync("other");
+        Gate("slow").SetResult();
+
+        await HandledAsync("second");
+        Assert.Equal(["other", "slow", "second"], Texts);
+    }
+
+    [Fact]
+    public async Task What_is_erased_while_it_waits_is_not_delivered()
+    {
+        await using var net = Net(concurrency: 2);
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        await node.Rooms.JoinAsync("busy", "eve");
+        var first = await node.Rooms.SayAsync("busy", "eve", "first");
+        await BegunAsync("first");
+        await SayAsync(node.Rooms, "busy", "slow");
+        await node.Rooms.DoAsync("busy", "eve", RoomAct.Topic, text: "a secret");
+        await node.Rooms.ReactAsync("busy", "eve", first.Seq, "👍");
+        Gate("first").SetResult();
+        await BegunAsync("slow");
+        await node.Get<IUserData>().EraseAsync("eve");
+        await SayAsync(node.Rooms, "busy", "last");
+        Gate("slow").SetResult();
+
+        await HandledAsync("last");
+        Assert.Equal(["first", "slow", "last"], Texts);
+    }
+
+    [Fact]
+    public async Task An_operator_sees_a_stuck_event_and_skips_it()
+    {
+        await using var net = Net(concurrency: 1);
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        await SayAsync(node.Rooms, "busy", "poison", "second");
+        var id = await BegunAsync("poison");
+        await SayAsync(node.Rooms, "lobby", "other");
+        var other = await HandledAsync("other");
+
+        await net.NotedAsync($"Feed handler bot failed at event {id} (room/busy, seq 2)");
+        await node.ShowsAsync(
+            "stuck", "handler room seq event cause", $"bot room/busy 2 {id} InvalidOperationException: No, thanks.");
+        var warning = await WarningAsync(node);
+        Assert.Contains($"{id}", warning, StringComparison.Ordinal);
+        Assert.DoesNotContain("busy", warning, StringComparison.Ordinal); // Findings are public.
+        await Assert.ThrowsAsync<ArgumentException>(() => node.TryAsync("feed-skip", "handler=bto", $"event={id}"));
+        await Assert.ThrowsAsync<ArgumentException>(() => node.TryAsync("feed-skip", "handler=bot", "event=2"));
+        Assert.False((await node.TryAsync("feed-skip", "handler=bot", $"event={other}")).Done);
+
+        await node.DoAsync("feed-skip", "handler=Bot", $"event=evt_{id:N}");
+
+        await HandledAsync("second");
+        Assert.Equal(["other", "second"], Texts);
+        Assert.Empty(await node.SeeAsync("stuck", "event"));
+        Assert.False((await node.TryAsync("feed-retry", "handler=bot", $"event={id}")).Done);
+        await node.ShowsAsync("audit", "who what outcome", $"olga skip event {id} of feed handler bot done.");
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    [Trait("Duration", "long")]
+    public async Task A_request_that_a_receiver_rejects_is_retried_at_once_and_skipped_by_its_webhook_id()
+    {
+        using var receiver = new ScriptedReceiver();
+        await using var net = new TestNet(output)
+        {
+            Settings = (_, options) => options.Webhooks["crm"] =
+                new() { Url = receiver.Url, Secret = "a secret of its own", Events = "message.sent" },
+        };
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        await SayAsync(node.Rooms, "lobby", new string('会', 8_000), "second");
+        var id = (await receiver.AnswerAsync("413 Content Too Large", "Retry-After: 3600"))["webhook-id"];
+        await node.ShowsAsync("stuck", "attempts cause", "1 WebhookRejectedException: The receiver answers with 413.");
+
+        await node.DoAsync("feed-retry", "handler=webhook-crm", $"event={id}");
+        Assert.Equal(id, (await receiver.AnswerAsync("413 Content Too Large", "Retry-After: 3600"))["webhook-id"]);
+        await node.ShowsAsync("stuck", "attempts", "2");
+        await node.DoAsync("feed-skip", "handler=webhook-crm", $"event={id}");
+
+        Assert.Contains("second", (await receiver.AnswerAsync("200 OK"))["body"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    [Trait("Duration", "long")]
+    public async Task A_request_that_no_node_answers_is_withdrawn()
+    {
+        await using var net = Net(concurrency: 1);
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        await SayAsync(node.Rooms, "busy", "poison");
+        var id = await BegunAsync("poison");
+        await node.ShowsAsync("stuck", "event", $"{id}");
+        await node.StopAsync();
+        _hasHandler = false;
+        node = (await net.StartInOrderAsync("ann"))[0];
+
+        var outcome = await node.TryAsync("feed-skip", "handler=bot", $"event={id}");
+
+        Assert.False(outcome.Done);
+        Assert.StartsWith("The request is withdrawn", outcome.Reason, StringComparison.Ordinal);
+        Assert.Equal([$"{id}"], await node.SeeAsync("stuck", "event"));
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    [Trait("Duration", "long")]
+    public async Task A_stuck_event_survives_a_crash_and_is_skipped_through_another_node()
+    {
+        using var server = new PostgresServer();
+        await using var net = Net(concurrency: 4);
+        var ann = net.Start("ann", server.ConnectionString);
+        await ann.ServesWithAsync();
+        var bob = net.Start("bob", server.ConnectionString);
+        await TestCluster.ServeAsync(ann, bob);
+        await SayAsync(bob.Rooms, "lobby", "poison", "second");
+        var first = await BegunAsync("poison");
+        await SayAsync(bob.Rooms, "busy", "poison 2", "third");
+        var second = await BegunAsync("poison 2");
+        await bob.ShowsAsync("stuck", "event", $"{second}");
+
+        await bob.DoAsync("feed-skip", "handler=bot", $"event={second}");
+        await HandledAsync("third");
+        await bob.DoAsync("feed-retry", "handler=bot", $"event={first}");
+        await ann.CrashAsync();
+        await WarningAsync(bob);
+        await bob.DoAsync("feed-skip", "handler=bot", $"event={first}");
+
+        await HandledAsync("second");
+        Assert.Equal(["third", "second"], Texts);
+        Assert.Empty(await bob.SeeAsync("stuck", "event"));
+    }
+
+    private IEnumerable<string> Texts => _handled.Select(e => e.Entry.Text).Where(text => text.Length > 0);
+
+    private static async Task SayAsync(IChatRooms rooms, string room, params string[] texts)
+    {
+        await rooms.JoinAsync(room, "kim");
+        foreach (var text in texts) await rooms.SayAsync(room, "kim", text);
+    }
+
+    private static async Task<string> WarningAsync(TestNode node)
+    {
+        string? Warning() => node.Features.Stages.Warnings.FirstOrDefault(
+            warning => $"{warning}".StartsWith("Feed handler bot", StringComparison.Ordinal));
+
+        await TestCluster.UntilAsync("the node warns", () => Warning() is not null);
+        return Warning()!;
+    }
+
+    private static async Task<Guid> FindAsync(ConcurrentQueue<FeedEvent> events, string text)
+    {
+        await TestCluster.UntilAsync($"the feed brings '{text}'", () => events.Any(e => e.Entry.Text == text));
+        return events.First(e => e.Entry.Text == text).Id;
+    }
+
+    private TaskCompletionSource Gate(string text) =>
+        _gates.GetOrAdd(text, _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
+
+    private Task<Guid> BegunAsync(string text) => FindAsync(_begun, text);
+
+    private Task<Guid> HandledAsync(string text) => FindAsync(_handled, text);
+
+    private TestNet Net(int concurrency) => new(output)
+    {
+        With = akka =>
+        {
+            if (!_hasHandler) return;
+            akka.WithFeedHandler<Bot>("bot", feed =>
+            {
+                feed.Concurrency = concurrency;
+                feed.Timeout = TimeSpan.FromHours(1);
+            });
+        },
+        Services = (_, services) => services.AddSingleton(this),
+    };
+
+    private sealed class Bot(StuckRoomTests test) : IFeedHandler
+    {
+        public async Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel)
+        {
+            test._begun.Enqueue(feedEvent);
+            var text = feedEvent.Entry.Text;
+            if (text.StartsWith("poison", StringComparison.Ordinal)) throw new InvalidOperationException("No, thanks.");
+            if (text is "first" or "slow") await test.Gate(text).Task.WaitAsync(cancel);
+            test._handled.Enqueue(feedEvent);
+        }
+    }
+}
