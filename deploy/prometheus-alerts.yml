@@ -98,4 +98,4 @@ groups:
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: The search index is far behind, so searches miss messages.
+          summary: The search index is far behind, so searches are slow.

@@ -5,7 +5,7 @@ namespace ActorCluster.Client;
 /// <param name="Before">Continues with the next page; 0 if this is the last. A page may be short and not the last.</param>
 public sealed record SearchPage(IReadOnlyList<FoundMessage> Found, long Before)
 {
-    /// <summary>The server's index is off or still being built, so only the newest messages of the user's rooms were searched.</summary>
+    /// <summary>The server's index is off, so only the newest messages of the user's rooms were searched.</summary>
     public bool IsPartial { get; init; }
 }
 

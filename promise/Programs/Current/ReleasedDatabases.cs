@@ -16,6 +16,20 @@ internal sealed class ReleasedDatabases(Build build, string folder)
         new($"The PostgreSQL backup of {release.Name} is restored whole", () => RestoreAsync(release, "postgres")),
     ];
 
+    /// <summary>The index of 0.2.1 has no names of files. Searches find them before it is replaced, and afterwards.</summary>
+    private static async Task ExpectNewIndexAsync(Uri node, Database database)
+    {
+        using var ann = await RawUser.ConnectAsync(node, "ann");
+        await Expect.UntilAsync("the search index is replaced", async () =>
+        {
+            var isReplaced = database.Run("SELECT count(*) FROM ac_search_part") == 0
+                && database.Run("SELECT count(*) FROM ac_search2_segment WHERE live = 1") > 0;
+            var found = await ann.DoAsync("'cmd':'search','text':'plan.bin','limit':20");
+            Expect.Equal("the plan", string.Join(", ", found["found"]!.AsArray().Select(hit => hit!["item"]!["text"])));
+            return isReplaced;
+        });
+    }
+
     private string NewFolder() => Directory.CreateDirectory(Path.Combine(folder, Path.GetRandomFileName())).FullName;
 
     private async Task OpenAsync(Release release, string kind)
@@ -56,6 +70,7 @@ internal sealed class ReleasedDatabases(Build build, string folder)
                 Expect.Equal(1_102, (long)(await ann.DoAsync("'cmd':'say','room':'会議 busy','text':'the next one'"))["seq"]!);
             }
 
+            if (!release.Is020) await ExpectNewIndexAsync(node.Address, database);
             await build.ToolAsync("check", "--store", database.Store);
             if (!release.Is020) await node.StopAsync(); // The application would wait for a killed node.
         });

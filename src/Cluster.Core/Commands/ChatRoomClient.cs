@@ -58,8 +58,20 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         string user, string text, int limit = 20, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(text);
-        var page = await Calls.SendAsync(ChatNames.User(user), new SearchRequest(null, new MessageQuery(text), limit), cancel).ConfigureAwait(false);
-        return [.. page.Found.Select(found => new FoundMessage(found.Room, RoomEntry.From(found.Item)))];
+
+        // A page may be short and not the last, and the caller gets no cursor.
+        const int PagesMax = 100;
+        List<FoundMessage> found = [];
+        var request = new SearchRequest(null, new MessageQuery(text), limit);
+        for (var pages = 0; pages < PagesMax; pages++)
+        {
+            var page = await Calls.SendAsync(ChatNames.User(user), request, cancel).ConfigureAwait(false);
+            found.AddRange(page.Found.Select(hit => new FoundMessage(hit.Room, RoomEntry.From(hit.Item))));
+            if (page.Before == 0 || found.Count == limit) break;
+            request = request with { Before = page.Before, Limit = limit - found.Count };
+        }
+
+        return found;
     }
 
     public async Task<IReadOnlyList<string>> MembersAsync(

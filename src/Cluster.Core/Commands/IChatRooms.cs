@@ -82,6 +82,7 @@ public interface IChatRooms
     Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default);
 
     /// <summary>Searches the user's rooms for a <see cref="SearchQuery.Text">text</see>, and returns the newest messages first.</summary>
+    /// <remarks>It reads up to 100 pages of <see cref="FindMessagesAsync"/>, which has a cursor to go further.</remarks>
     /// <param name="user">The user. The search covers what they may read.</param>
     /// <param name="text">1 to 100 characters.</param>
     /// <param name="limit">1 to 100.</param>

@@ -3,7 +3,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Search;
 
 /// <summary>The tables of the search index. They are plain tables, so backups, restores and moves between databases carry them along.</summary>
-internal sealed class IndexTables(StoreAddress store)
+/// <remarks>Other keys or another folding need another prefix, so that no release reads segments that it did not define.</remarks>
+internal sealed class IndexTables(StoreAddress store, string prefix = "ac_search2")
 {
     /// <summary>The <c>rebuild_at</c> of a segment that is to be rebuilt now.</summary>
     public const int AtOnce = 1;
@@ -12,15 +13,15 @@ internal sealed class IndexTables(StoreAddress store)
     public const int Held = -1;
 
     /// <summary>One row: <c>version</c> fences writers, and <c>seen</c> is the position up to which edits and deletions are noted.</summary>
-    public string State { get; } = store.Table("ac_search_state");
+    public string State { get; } = store.Table($"{prefix}_state");
 
     /// <summary>A segment that is not <c>live</c> is being written, or was replaced.</summary>
-    public string Segments { get; } = store.Table("ac_search_segment");
+    public string Segments { get; } = store.Table($"{prefix}_segment");
 
-    public string Parts { get; } = store.Table("ac_search_part");
+    public string Parts { get; } = store.Table($"{prefix}_part");
 
     /// <summary>The positions of messages that were edited since their segment was built.</summary>
-    public string Edits { get; } = store.Table("ac_search_edit");
+    public string Edits { get; } = store.Table($"{prefix}_edit");
 
     public IReadOnlyList<string> Statements =>
     [
@@ -52,22 +53,34 @@ internal sealed class IndexTables(StoreAddress store)
             IsDue = row.GetBoolean(8),
         });
 
-    /// <summary>Marks the segments of a range, and what replaces them. Beyond the index it fences off a segment that is being built.</summary>
-    public StoreStatement[] Hold(long first, long last) =>
+    /// <summary>Marks the segments of a range in both indexes, and what replaces them.</summary>
+    /// <remarks>Beyond an index it fences off a segment that is being built.</remarks>
+    public StoreStatement[] Hold(long first, long last) => [.. Both.SelectMany(index => (StoreStatement[])
     [
         new(
             $"""
-            UPDATE {State}
-            SET version = version + CASE WHEN @last > (SELECT coalesce(max(last_position), 0) FROM {Segments} WHERE live = 1) THEN 1 ELSE 0 END
+            UPDATE {index.State} SET version = version +
+                CASE WHEN @last > (SELECT coalesce(max(last_position), 0) FROM {index.Segments} WHERE live = 1) THEN 1 ELSE 0 END
             """,
             ("last", last)),
-        new($"UPDATE {Segments} SET rebuild_at = {Held} WHERE last_position >= @first AND after_position < @last", ("first", first), ("last", last)),
-    ];
+        new(
+            $"UPDATE {index.Segments} SET rebuild_at = {Held} WHERE last_position >= @first AND after_position < @last",
+            ("first", first), ("last", last)),
+    ])];
 
     /// <summary>Has the marked segments rebuilt now, and fences off one that is being built from the rows as they were.</summary>
-    public StoreStatement[] Release =>
-        [new($"UPDATE {State} SET version = version + 1"), new($"UPDATE {Segments} SET rebuild_at = {AtOnce} WHERE rebuild_at = {Held}")];
+    public StoreStatement[] Release => [.. Both.SelectMany(index => (StoreStatement[])
+    [
+        new($"UPDATE {index.State} SET version = version + 1"),
+        new($"UPDATE {index.Segments} SET rebuild_at = {AtOnce} WHERE rebuild_at = {Held}"),
+    ])];
 
-    /// <summary>Counts the segments that <see cref="Release"/> has marked and that are still stored.</summary>
-    public string CountOutdated => $"SELECT count(*) FROM {Segments} WHERE rebuild_at = {AtOnce}";
+    /// <summary>Counts the segments of both indexes that <see cref="Release"/> has marked and that are still stored.</summary>
+    public string CountOutdated =>
+        $"SELECT {string.Join(" + ", Both.Select(index => $"(SELECT count(*) FROM {index.Segments} WHERE rebuild_at = {AtOnce})"))}";
+
+    private IndexTables[] Both => [new(store), Former(store)];
+
+    /// <summary>The index of 0.2.1, which folds text differently. Only its nodes read and build it.</summary>
+    public static IndexTables Former(StoreAddress store) => new(store, "ac_search");
 }

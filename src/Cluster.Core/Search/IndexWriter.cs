@@ -4,11 +4,11 @@ namespace ActorCluster.Search;
 
 /// <summary>Changes the index in short transactions, so that messages hardly wait. One call at a time.</summary>
 /// <remarks>Each transaction checks the index's version. Calls throw <see cref="IndexChangedException"/> if another writer came between.</remarks>
-internal sealed class IndexWriter(StoreAddress store) : IAsyncDisposable
+internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsyncDisposable
 {
     private const int PartsPerCommit = 256;
 
-    private readonly IndexTables _tables = new(store);
+    private readonly IndexTables _tables = tables;
     private readonly StoreLine _line = new(store, db => store.IsPostgres ? Task.CompletedTask : db.RunAsync("PRAGMA secure_delete=ON"));
     private long _version;
 
@@ -86,6 +86,26 @@ internal sealed class IndexWriter(StoreAddress store) : IAsyncDisposable
         }
     }
 
+    /// <summary>Deletes all segments.</summary>
+    public async Task DropAsync(StoreReader reader, CancellationToken stop)
+    {
+        await LoadAsync().ConfigureAwait(false);
+        var live = await _tables.LiveAsync(reader).ConfigureAwait(false);
+        if (live.Count > 0) await ReplaceAsync(live, [], seen: 0).ConfigureAwait(false);
+        await TidyAsync(stop).ConfigureAwait(false);
+    }
+
+    public async Task CommitAsync(IEnumerable<StoreStatement> statements)
+    {
+        await _line.TransactAsync(async db =>
+        {
+            var fence = $"UPDATE {_tables.State} SET version = version + 1 WHERE version = @version";
+            if (await db.RunAsync(fence, ("version", _version)).ConfigureAwait(false) == 0) throw new IndexChangedException();
+            await db.RunAllAsync(statements).ConfigureAwait(false);
+        }).ConfigureAwait(false);
+        _version++;
+    }
+
     public ValueTask DisposeAsync() => _line.DisposeAsync();
 
     private IEnumerable<StoreStatement> Note(long position, bool isEdit, long afterMs)
@@ -97,17 +117,6 @@ internal sealed class IndexWriter(StoreAddress store) : IAsyncDisposable
             """,
             ("position", position), ("ms", afterMs));
         if (isEdit) yield return new($"INSERT INTO {_tables.Edits} VALUES(@position) ON CONFLICT DO NOTHING", ("position", position));
-    }
-
-    private async Task CommitAsync(IEnumerable<StoreStatement> statements)
-    {
-        await _line.TransactAsync(async db =>
-        {
-            var fence = $"UPDATE {_tables.State} SET version = version + 1 WHERE version = @version";
-            if (await db.RunAsync(fence, ("version", _version)).ConfigureAwait(false) == 0) throw new IndexChangedException();
-            await db.RunAllAsync(statements).ConfigureAwait(false);
-        }).ConfigureAwait(false);
-        _version++;
     }
 }
 

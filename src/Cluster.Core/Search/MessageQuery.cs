@@ -25,7 +25,7 @@ internal sealed record MessageQuery(string Typed)
         && item.AtUnixMs >= Since && item.AtUnixMs < Until
         && (Author.Length == 0 || said.User == Author)
         && (ReplyTo == 0 || said.Reply == ReplyTo)
-        && Text.IsIn(said.Text);
+        && Text.IsIn(SearchText.Of(said));
 }
 
 /// <summary>A message that was found.</summary>
@@ -46,7 +46,7 @@ internal readonly record struct SearchHit(string Room, RoomItem Item, long Curso
 /// <param name="Before">The cursor of the next page; 0 if this is the last. A page may be short and not the last.</param>
 internal sealed record MessagePage(IReadOnlyList<SearchHit> Found, long Before = 0)
 {
-    /// <summary>Without an index, only the newest messages of a user's rooms were searched.</summary>
+    /// <summary>The index is off, so only the newest messages of a user's rooms were searched.</summary>
     public bool IsPartial { get; init; }
 }
 

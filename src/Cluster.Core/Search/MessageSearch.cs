@@ -30,6 +30,9 @@ internal sealed class MessageSearch : IMessageSearch
 
     public IndexSizes Sizes { get; set; } = new();
 
+    /// <summary>The index is on, so a search of all rooms reads what it still lacks from the journal, however many pages that takes.</summary>
+    public bool ExpectsIndex { get; set; }
+
     public Task<MessagePage> InRoomsOfAsync(
         string user, MessageQuery query, long before, int limit, RoomFilter? allowed = null) => HostException.OfStoreAsync(async () =>
     {
@@ -57,7 +60,7 @@ internal sealed class MessageSearch : IMessageSearch
         return await _scan.InRoomAsync(room, query, before, from, limit, Sizes.ReadsMax).ConfigureAwait(false);
     });
 
-    /// <summary>Null if too much of the journal is not indexed.</summary>
+    /// <summary>Null if too much of the journal is not indexed, and the rooms are to be read one by one.</summary>
     private async Task<MessagePage?> ByIndexAsync(PageCollector page, long before)
     {
         const int AttemptsMax = 5;
@@ -66,9 +69,12 @@ internal sealed class MessageSearch : IMessageSearch
             var segments = await _tables.LiveAsync(_reader).ConfigureAwait(false);
             var indexed = segments.LastOrDefault()?.Last ?? 0;
             before = Math.Min(Math.Min(before, page.Reached), await _rows.HeadAsync().ConfigureAwait(false) + 1);
-            if (before - indexed > Sizes.BacklogMax) return null;
-            for (; before > indexed + 1 && page.WantsMore; before = Math.Max(indexed + 1, before - Sizes.Small))
-                await CheckAsync(page, $"ordering < {before} AND ordering >= {Math.Max(indexed + 1, before - Sizes.Small)}").ConfigureAwait(false);
+            var lowest = Math.Max(indexed + 1, before - Sizes.BacklogMax);
+            var reachesIndex = lowest == indexed + 1;
+            if (!reachesIndex && (page.IsOfOneRoom || !ExpectsIndex)) return null;
+            for (; before > lowest && page.WantsMore; before = Math.Max(lowest, before - Sizes.Small))
+                await CheckAsync(page, $"ordering < {before} AND ordering >= {Math.Max(lowest, before - Sizes.Small)}").ConfigureAwait(false);
+            if (!reachesIndex) return page.WantsMore ? page.Page with { Before = lowest } : page.Page;
             try
             {
                 await InSegmentsAsync(page, segments, before).ConfigureAwait(false);

@@ -9,9 +9,16 @@ namespace ActorCluster.Search;
 /// <summary>Runs the indexer on the oldest member that has rooms and wants an index.</summary>
 internal sealed class SearchFeature(NodeState node, MessageSearch search, bool wantsIndex, IReadOnlyList<RoomKindFeature> kinds) : NodeFeature
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("search", 1, store => new IndexTables(store).Statements)];
+    public static readonly IReadOnlyList<Migration> Tables =
+    [
+        new("search", 1, store => IndexTables.Former(store).Statements),
+        new("search", 2, store => [.. new IndexTables(store).Statements, .. FinishedErasures.Statements(store)]),
+    ];
 
-    private const string Indexes = "actorcluster:index";
+    /// <summary>Nodes of 0.2.1 announce this, and choose the indexer of their own index among themselves.</summary>
+    public const string IndexesFormer = "actorcluster:index";
+
+    private const string Indexes = "actorcluster:index2";
     private static readonly TimeSpan s_dropEvery = TimeSpan.FromSeconds(10);
 
     private long _backlog;
@@ -22,13 +29,14 @@ internal sealed class SearchFeature(NodeState node, MessageSearch search, bool w
     public override IReadOnlyList<Migration> Migrations => Tables;
 
     public override IEnumerable<string?> Warnings => _backlog > search.Sizes.BacklogMax
-        ? [$"The search index is being built: {100 - (100 * _backlog / Math.Max(_backlog, _largestBacklog))} % done. Until then, a search of all rooms covers only their newest messages."]
+        ? [$"The search index is being built: {100 - (100 * _backlog / Math.Max(_backlog, _largestBacklog))} % done. Until then, searches are slower and take more pages."]
         : [];
 
     private bool HasRooms => kinds.Any(kind => kind.Plan is not null);
 
     public override void Configure(NodeContext context)
     {
+        search.ExpectsIndex = wantsIndex;
         if (wantsIndex && HasRooms) node.Capabilities.Add(Indexes);
         node.Meters.Show("search.backlog", "event", "The events that are not in the search index, on the node that builds it.", () => _backlog);
     }
@@ -60,11 +68,16 @@ internal sealed class SearchFeature(NodeState node, MessageSearch search, bool w
     /// <summary>Returns the pause before the next step.</summary>
     private async Task<TimeSpan> StepAsync(SearchIndexer indexer, CancellationToken stop)
     {
-        var chosen = node.Roster.In.FirstOrDefault(member => member.Has(Indexes));
-        if (chosen?.Name != node.Name)
+        var roster = node.Roster;
+        var chosen = roster.In.FirstOrDefault(member => member.Has(Indexes));
+        var isChosen = chosen?.Name == node.Name;
+        if (!isChosen) _backlog = _largestBacklog = 0;
+        if (!isChosen && (wantsIndex || chosen is not null)) return search.Sizes.LookEvery;
+
+        if (!roster.Lives.Any(life => life.State != LifeState.Out && life.Has(IndexesFormer)))
+            await indexer.DropFormerAsync(stop).ConfigureAwait(false);
+        if (!isChosen)
         {
-            _backlog = _largestBacklog = 0;
-            if (wantsIndex || chosen is not null) return search.Sizes.LookEvery;
             await indexer.DropAsync(stop).ConfigureAwait(false);
             return s_dropEvery;
         }

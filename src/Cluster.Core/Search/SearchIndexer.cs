@@ -18,6 +18,7 @@ internal sealed class SearchIndexer : IAsyncDisposable
     private readonly MessageRows _rows;
     private readonly IndexTables _tables;
     private readonly IndexWriter _writer;
+    private readonly FinishedErasures _erasures;
     private long _comparedAt = Stopwatch.GetTimestamp();
     private long _compared = -1;
     private (long After, long Last) _noted;
@@ -29,7 +30,8 @@ internal sealed class SearchIndexer : IAsyncDisposable
         _reader = new StoreReader(store, connectionsMax: 1);
         _rows = new MessageRows(store, _reader);
         _tables = new IndexTables(store);
-        _writer = new IndexWriter(store);
+        _writer = new IndexWriter(store, _tables);
+        _erasures = new FinishedErasures(store, _reader);
     }
 
     /// <summary>How many positions of the journal were not indexed at the last step.</summary>
@@ -41,6 +43,12 @@ internal sealed class SearchIndexer : IAsyncDisposable
     {
         var seen = await _writer.LoadAsync().ConfigureAwait(false);
         var segments = await _tables.LiveAsync(_reader).ConfigureAwait(false);
+        if (await _erasures.MarksAsync(segments).ConfigureAwait(false) is { Count: > 0 } marks)
+        {
+            await _writer.CommitAsync(marks).ConfigureAwait(false);
+            return true;
+        }
+
         var settled = await SettledAsync(stop).ConfigureAwait(false);
         Backlog = Math.Max(0, settled - (segments.LastOrDefault()?.Last ?? 0));
         if (segments.Count > 0 && (seen, settled) != _noted) await NoteChangesAsync(seen, settled, segments, stop).ConfigureAwait(false);
@@ -64,11 +72,17 @@ internal sealed class SearchIndexer : IAsyncDisposable
 
     /// <summary>Deletes the whole index, which would otherwise keep traces of texts that are deleted later.</summary>
     /// <inheritdoc cref="StepAsync" path="/exception" />
-    public async Task DropAsync(CancellationToken stop)
+    public Task DropAsync(CancellationToken stop) => _writer.DropAsync(_reader, stop);
+
+    /// <summary>Deletes the index of 0.2.1, for the same reason. Call it when no node of that release keeps it up to date.</summary>
+    /// <inheritdoc cref="StepAsync" path="/exception" />
+    public async Task DropFormerAsync(CancellationToken stop)
     {
-        await _writer.LoadAsync().ConfigureAwait(false);
-        if (await _tables.LiveAsync(_reader).ConfigureAwait(false) is { Count: > 0 } live) await _writer.ReplaceAsync(live, [], seen: 0).ConfigureAwait(false);
-        await _writer.TidyAsync(stop).ConfigureAwait(false);
+        var former = IndexTables.Former(_store);
+        var any = new StoreStatement($"SELECT id FROM {former.Segments} LIMIT 1");
+        if (await _reader.ReadAsync(any, row => row.GetInt64(0)).ConfigureAwait(false) is []) return;
+        await using var writer = new IndexWriter(_store, former);
+        await writer.DropAsync(_reader, stop).ConfigureAwait(false);
     }
 
     public ValueTask DisposeAsync() => _writer.DisposeAsync();

@@ -13,12 +13,14 @@ internal static class SearchKeys
 
     public static uint OfRoom(string id) => Hash('r', id);
 
+    public static uint OfAuthor(string user) => Hash('a', user);
+
     /// <summary>Adds a message's keys, but for its room's. Some occur twice.</summary>
     public static void Collect(SaidEvent said, List<uint> keys)
     {
         keys.Add(OfAuthor(said.User));
         if (said.Reply > 0) keys.Add(OfReply(said.Reply));
-        var text = TextFold.Of(said.Text).AsSpan();
+        var text = TextFold.Of(SearchText.Of(said)).AsSpan();
         for (var start = 0; start < text.Length; start++)
         {
             for (var length = 1; length <= GramMax && start + length <= text.Length && text[start + length - 1] != ' '; length++)
@@ -55,8 +57,6 @@ internal static class SearchKeys
         return Enumerable.Range(0, last + 1).OrderBy(start => start != 0 && start != last)
             .Select(start => word.Substring(start, length)).Where(gram => IsListed(gram));
     }
-
-    private static uint OfAuthor(string user) => Hash('a', user);
 
     private static uint OfReply(long seq) => Hash('q', $"{seq}");
 

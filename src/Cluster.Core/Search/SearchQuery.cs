@@ -7,8 +7,8 @@ namespace ActorCluster.ChatRooms;
 public sealed record SearchQuery
 {
     /// <summary>
-    /// At most 100 characters. Each word must occur in the message, in any order, and also as part of a longer word. Case, width and
-    /// accents are ignored. There are no operators.
+    /// At most 100 characters. Each word must occur in the message's text or in the name of one of its files, in any order, and also
+    /// as part of a longer word. Case, width and accents are ignored. There are no operators.
     /// </summary>
     public string Text { get; init; } = "";
 
@@ -45,5 +45,5 @@ public sealed record SearchQuery
 /// <summary>A page of search results.</summary>
 /// <param name="Messages">The newest first.</param>
 /// <param name="Before">The cursor of the next page; 0 if this is the last. A page may be short and not the last.</param>
-/// <param name="IsPartial">The index is off or still being built, so only the newest messages of the user's rooms were searched.</param>
+/// <param name="IsPartial">The index is off, so only the newest messages of the user's rooms were searched.</param>
 public sealed record SearchResult(IReadOnlyList<FoundMessage> Messages, long Before, bool IsPartial);

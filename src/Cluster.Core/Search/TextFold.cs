@@ -1,73 +1,68 @@
-using System.Globalization;
 using System.Text;
-using ADRaffy.ENSNormalize;
 
 namespace ActorCluster.Search;
 
-/// <summary>Removes the differences that a search ignores: case, width, accents and ligatures.</summary>
+/// <summary>Removes the differences that a search ignores, such as case, width, accents and ligatures.</summary>
 /// <remarks>
-/// Each character is folded by itself, so a part of a text folds to a part of the folded text. The index stores the result: a change here
-/// needs a migration that empties it. .NET's own normalization does nothing with invariant globalization.
+/// Each character is folded by itself, so a part of a text folds to a part of the folded text. The index stores the
+/// result, so a change needs new <see cref="IndexTables"/>. Nothing here may use the Unicode data of .NET or ICU,
+/// which differ between nodes.
 /// </remarks>
 internal static class TextFold
 {
-    /// <summary>The half-width forms U+FF61 to U+FF9F, in full width.</summary>
-    private const string Kana = "。「」、・ヲァィゥェォャュョッーアイウエオカキクケコサシスセソタチツテトナニヌネノハヒフヘホマミムメモヤユヨラリルレロワン\u3099\u309a";
+    // The arithmetic of Hangul syllables, from section 3.12 of the Unicode Standard.
+    private const int FirstSyllable = 0xac00;
+    private const int LastSyllable = 0xd7a3;
+    private const int FirstLead = 0x1100;
+    private const int FirstVowel = 0x1161;
+    private const int NoTrail = 0x11a7;
+    private const int Vowels = 21;
+    private const int Trails = 28;
 
-    private static readonly string?[] s_known = new string?[char.MaxValue + 1];
-
-    /// <summary>All white space becomes a space. Kana keep their voicing marks, as separate characters.</summary>
+    /// <summary>All white space becomes a space. Voiced kana and Hangul syllables are decomposed.</summary>
     public static string Of(string text)
     {
         if (Ascii.IsValid(text) && !text.AsSpan().ContainsAnyInRange('\t', '\r')) return text.ToLowerInvariant();
+        var table = FoldTable.Shared;
         var folded = new StringBuilder(text.Length);
-        foreach (var rune in text.EnumerateRunes()) folded.Append(rune.IsBmp ? s_known[rune.Value] ??= Of(rune) : Of(rune));
+        foreach (var rune in text.EnumerateRunes())
+        {
+            if (table[rune.Value] is { } target) folded.Append(target);
+            else if (rune.Value is >= FirstSyllable and <= LastSyllable) AppendJamo(folded, rune.Value - FirstSyllable);
+            else if (rune.IsBmp) folded.Append((char)rune.Value);
+            else folded.Append(rune.ToString());
+        }
+
         return folded.ToString();
     }
 
-    /// <summary>Whether a folded text has a folded word. ミス is not in ミズ.</summary>
+    /// <summary>Whether a folded text has a folded word that ends with a letter: ミス is not in ミズ, nor 가 in 강.</summary>
     public static bool Contains(ReadOnlySpan<char> text, string word)
     {
-        for (var at = text.IndexOf(word); at >= 0; text = text[(at + 1)..], at = text.IndexOf(word))
+        for (var at = text.IndexOf(word); at >= 0; at = text.IndexOf(word))
         {
-            if (text[(at + word.Length)..] is not ['\u3099' or '\u309a', ..]) return true;
+            if (!Continues(word, text[(at + word.Length)..])) return true;
+            text = text[(at + 1)..];
         }
 
         return false;
     }
 
-    /// <summary>The usual form of what Japanese input methods type in full or half width. The case stays.</summary>
-    public static char UsualWidth(char c) => c switch
+    private static void AppendJamo(StringBuilder folded, int syllable)
     {
-        '\u3000' => ' ',
-        >= '\uff01' and <= '\uff5e' => (char)(c - 0xfee0),
-        >= '\uff61' and <= '\uff9f' => Kana[c - 0xff61],
-        _ => c,
-    };
+        folded.Append((char)(FirstLead + (syllable / (Vowels * Trails))));
+        folded.Append((char)(FirstVowel + (syllable / Trails % Vowels)));
+        if (syllable % Trails > 0) folded.Append((char)(NoTrail + (syllable % Trails)));
+    }
 
-    private static string Of(Rune rune) =>
-        string.Concat(ENSNormalize.NF.NFD(Rune.ToUpperInvariant(rune).ToString()).EnumerateRunes().Select(part => Plain(Rune.ToLowerInvariant(part))));
-
-    private static string Plain(Rune rune) => rune.Value switch
+    /// <summary>Whether the rest of a text begins with a part of the word's last letter or syllable.</summary>
+    private static bool Continues(string word, ReadOnlySpan<char> rest)
     {
-        (>= 0x300 and <= 0x36f) or (>= 0xfe00 and <= 0xfe0f) => "", // Accents and variation selectors.
-        >= 0xff01 and <= 0xff9f => char.ToLowerInvariant(UsualWidth((char)rune.Value)).ToString(),
-        '゛' => "\u3099",
-        '゜' => "\u309a",
-        'ß' => "ss",
-        'æ' => "ae",
-        'œ' => "oe",
-        'ø' => "o",
-        'ł' => "l",
-        'đ' => "d",
-        'ı' or 'İ' => "i",
-        'ſ' => "s",
-        'ﬀ' => "ff",
-        'ﬁ' => "fi",
-        'ﬂ' => "fl",
-        '’' or '‘' => "'",
-        _ when Rune.IsWhiteSpace(rune) => " ",
-        _ when Rune.GetUnicodeCategory(rune) == UnicodeCategory.Format => "",
-        _ => rune.ToString(),
-    };
+        if (rest.IsEmpty || char.IsAscii(rest[0])) return false;
+        if (rest[0] is '\u3099' or '\u309a') return true; // Kana voicing marks
+        if (rest[0] is (>= '\u1161' and <= '\u11ff') or (>= '\ud7b0' and <= '\ud7fb')) return true; // Hangul vowels and finals
+        Rune.DecodeLastFromUtf16(word, out var last, out _);
+        Rune.DecodeFromUtf16(rest, out var next, out _);
+        return FoldTable.Shared.IsPair(last.Value, next.Value);
+    }
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using ActorCluster.Search;
 
 namespace ActorCluster.Sample.SignIn;
 
@@ -29,7 +28,7 @@ internal static class AccountName
     {
         if (string.IsNullOrWhiteSpace(text)) return ("", "Give a name.");
         if (text.Length > 4 * CharactersMax) return ("", $"The name is too long; {CharactersMax} characters are allowed.");
-        var name = Composition.Compose(string.Concat(text.Select(TextFold.UsualWidth)));
+        var name = Composition.Compose(string.Concat(text.Select(Width.Usual)));
         if (name.Length > CharactersMax) return ("", $"The name has {name.Length} characters; {CharactersMax} are allowed. Some letters count as two.");
         if (name[0] == ' ' || name[^1] == ' ') return ("", "The name begins or ends with a space; leave it out.");
         var marks = MarksMax; // A mark needs a letter.

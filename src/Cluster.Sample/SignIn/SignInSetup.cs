@@ -56,7 +56,9 @@ internal static class SignInSetup
     /// <summary>Has the node make the tables of accounts and sessions.</summary>
     public static AkkaConfigurationBuilder WithAccounts(this AkkaConfigurationBuilder akka)
     {
-        ClusterNode.Of(akka).Migrations.AddRange(SampleStore.Migrations);
+        var node = ClusterNode.Of(akka);
+        node.Migrations.AddRange(SampleStore.Migrations);
+        node.Add(new FoldedNames(node.State));
         return akka;
     }
 

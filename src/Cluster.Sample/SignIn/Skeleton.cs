@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using ActorCluster.Search;
 
 namespace ActorCluster.Sample.SignIn;
 
@@ -20,7 +19,7 @@ internal static class Skeleton
     public static string Of(string name)
     {
         var skeleton = new StringBuilder(name.Length);
-        foreach (var rune in string.Concat(Composition.TakeApart(string.Concat(name.Select(TextFold.UsualWidth)))).EnumerateRunes())
+        foreach (var rune in string.Concat(Composition.TakeApart(string.Concat(name.Select(Width.Usual)))).EnumerateRunes())
         {
             var kind = Rune.GetUnicodeCategory(rune);
             if (kind == UnicodeCategory.DecimalDigitNumber) Add((char)('0' + (int)Rune.GetNumericValue(rune)));

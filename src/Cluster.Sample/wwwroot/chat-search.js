@@ -7,6 +7,7 @@ import { isComposing } from './shell/controls.js';
 import { named } from './shell/names.js';
 
 const FOUND_MAX = 50;
+const EMPTY_PAGES_MAX = 20;
 const LISTED_MAX = 1000;
 const BEFORE = 30;
 const SHOWN = 120;
@@ -42,8 +43,14 @@ export class Search {
   async #find(text, filters, labelOf, choose) {
     const turn = ++this.#turn;
     if (!text) return this.end();
-    const { found, before, partial } = await this.#client.search(text, { ...filters, limit: FOUND_MAX });
-    if (turn !== this.#turn) return;
+    let page = { before: filters.before };
+    // A page may be empty and not the last, above all while the server builds its index.
+    for (let asked = 0; asked < EMPTY_PAGES_MAX; asked++) {
+      page = await this.#client.search(text, { ...filters, before: page.before, limit: FOUND_MAX });
+      if (turn !== this.#turn) return;
+      if (page.found.length > 0 || !page.before) break;
+    }
+    const { found, before, partial } = page;
     const { list, facts } = this.#parts;
     this.#show(true);
     if (!filters.before) list.replaceChildren();
@@ -53,7 +60,7 @@ export class Search {
     this.#next = () => this.#find(text, { ...filters, before }, labelOf, choose);
     $('more-found').hidden = !before || count >= LISTED_MAX;
     facts.textContent = count === 0 ? t('Nothing was found.') : t('{count} message|{count} messages', { count });
-    if (partial) facts.append(` ${t('(Older messages were not searched.)')}`);
+    if (partial || (count === 0 && before)) facts.append(` ${t('(Older messages were not searched.)')}`);
   }
 
   /** The rooms are shown again. */
@@ -77,7 +84,10 @@ function entryOf(label, item, words, choose) {
   const when = timeOf(item.at);
   when.textContent = new Date(item.at).toLocaleDateString(locale);
   where.append(apart(label), ' · ', named(item.user), ' · ', when);
-  choice.append(where, partOf(item.text, words));
+  choice.append(where);
+  if (item.text) choice.append(partOf(item.text, words));
+  // The names of files are searched too.
+  if (item.files.length > 0) choice.append(partOf(item.files.map(file => `📎 ${file.name.normalize()}`).join(' '), words));
   entry.append(choice);
   return entry;
 }

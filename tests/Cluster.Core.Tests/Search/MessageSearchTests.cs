@@ -17,7 +17,8 @@ public sealed class PostgresMessageSearchTests(PostgresOwnRoomsTests.Server serv
 public abstract class MessageSearchTests : IAsyncLifetime
 {
     private static readonly string s_private = RoomKey.Private("x8Fq");
-    private static readonly string[] s_words = ["red", "box", "ledger", "Fußweg", "会議", "ｶﾒﾗ", "a", "%", "qa", "reddish"];
+    private static readonly string[] s_words =
+        ["red", "box", "ledger", "Fußweg", "会議", "ｶﾒﾗ", "a", "%", "qa", "reddish", "أحمد", "احمد", "강", "가", "oﬃce", "fi"];
 
     private readonly IndexSizes _sizes = new() { Small = 8, Full = 40, BytesMax = 3_000, BacklogMax = 60, ReadsMax = 25, RebuildAfter = TimeSpan.FromHours(1) };
     private readonly TestStore _store;
@@ -57,7 +58,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
             foreach (var room in (string[])["lobby", "yard", s_private])
             {
                 var messages = _journal.Rooms[room].FindAll(item => item.Event is SaidEvent { IsDeleted: false });
-                await _journal.AddAsync(room, Enumerable.Range(0, random.Next(1, 12)).Select(_ => new SaidEvent(random.Next(2) == 0 ? "ann" : "bob", Text()) { Reply = random.Next(4) }));
+                await _journal.AddAsync(room, Enumerable.Range(0, random.Next(1, 12)).Select(_ => Said()));
                 if (messages.Count == 0) continue;
                 var of = messages[random.Next(messages.Count)].Seq;
                 await _journal.AddAsync(room, random.Next(3) == 0 ? new DeletedEvent("bob", of) : new EditedEvent("bob", of, Text()));
@@ -80,6 +81,12 @@ public abstract class MessageSearchTests : IAsyncLifetime
 
         Assert.InRange(Count(_tables.Segments), 5, 30);
 
+        SaidEvent Said() => new(random.Next(2) == 0 ? "ann" : "bob", Text())
+        {
+            Reply = random.Next(4),
+            Files = random.Next(4) == 0 ? [FileOf(Text(most: 1))] : [],
+        };
+
         string Text(int most = 5) => string.Join(' ', random.GetItems(s_words, random.Next(1, most + 1)));
     }
 
@@ -95,6 +102,80 @@ public abstract class MessageSearchTests : IAsyncLifetime
 
         Assert.Equal((0, true), (without.Found.Count, without.IsPartial));
         Assert.Equal((2, 0, false), (Assert.Single(with.Found).Item.Seq, with.Before, with.IsPartial));
+    }
+
+    [Fact]
+    public async Task While_the_index_is_built_the_pages_of_a_search_are_complete()
+    {
+        await _journal.AddAsync("lobby", Enumerable.Range(0, 250).Select(number => new SaidEvent("ann", $"oﬃce {number % 3}")));
+        await _journal.AddAsync("yard", [new CreatedEvent("bob"), .. Chatter(130)]);
+        _search.ExpectsIndex = true;
+        await using var indexer = new SearchIndexer(_store.Address, _sizes);
+        var expected = Enumerable.Range(0, 250).Where(number => number % 3 == 1).Select(number => number + 2L).Reverse();
+
+        do Assert.Equal(expected, await FindAsync("office 1"));
+        while (await indexer.StepAsync(default));
+    }
+
+    [Fact]
+    public async Task What_a_node_of_0_2_1_has_erased_without_an_event_leaves_the_index()
+    {
+        await _journal.AddAsync("lobby", [new SaidEvent("eve", "secret"), .. Chatter(90)]);
+        await IndexAsync(_sizes);
+        var (journal, erasures) = (_store.Address.Table("ac_journal"), _store.Address.Table("ac_erasure"));
+        var before = await _tables.LiveAsync(new StoreReader(_store.Address));
+        _store.Execute($"INSERT INTO {erasures} VALUES('eve', 1000, 0, 0, 0, '')");
+        await IndexAsync(_sizes);
+
+        _store.Execute($"UPDATE {journal} SET message = (SELECT message FROM {journal} WHERE sequence_number = 3) WHERE sequence_number = 2");
+        _store.Execute($"UPDATE {erasures} SET done = 1");
+        Assert.True(await IsListedAsync("secret"));
+        await IndexAsync(_sizes);
+
+        Assert.False(await IsListedAsync("secret"));
+        Assert.Equal([before[0]], before.Except(await _tables.LiveAsync(new StoreReader(_store.Address))));
+    }
+
+    [Fact]
+    public async Task An_erasure_waits_for_the_index_of_0_2_1_too_until_that_is_dropped()
+    {
+        var former = IndexTables.Former(_store.Address);
+        await _journal.AddAsync("lobby", Chatter(10));
+        await IndexAsync(_sizes);
+        Assert.Equal(0, Count(former.Segments));
+        _store.Execute($"INSERT INTO {former.Segments} SELECT * FROM {_tables.Segments}");
+        _store.Execute($"INSERT INTO {former.Parts} SELECT * FROM {_tables.Parts}");
+        await using var line = new StoreLine(_store.Address);
+        await using var indexer = new SearchIndexer(_store.Address, _sizes);
+
+        await line.TransactAsync(db => db.RunAllAsync([.. _tables.Hold(2, 3), .. _tables.Release]));
+        Assert.Equal(2, Outdated());
+        await IndexAsync(_sizes);
+        Assert.Equal(1, Outdated());
+        await indexer.DropFormerAsync(default);
+
+        Assert.Equal((0, 0, 1), (Outdated(), Count(former.Parts), Count(_tables.Segments)));
+
+        int Outdated() => Convert.ToInt32(_store.Execute(_tables.CountOutdated));
+    }
+
+    [Fact]
+    public async Task A_message_is_found_by_the_names_of_its_files_until_it_is_deleted()
+    {
+        var said = new SaidEvent("ann", "as promised") { Files = [FileOf("Gro\u0308ßen.pdf"), FileOf("zebra.png")] };
+        await _journal.AddAsync("lobby", said);
+        Assert.Equal([2], await FindAsync("grössen.pdf"));
+
+        await _journal.AddAsync("lobby", Chatter(100));
+        await IndexAsync(_sizes);
+        Assert.Equal([2], await FindAsync("zebra promised GROSSEN"));
+        Assert.Empty(await FindAsync("pdfzebra"));
+
+        await _journal.AddAsync("lobby", new DeletedEvent("ann", 2));
+        Assert.Empty(await FindAsync("zebra"));
+        await IndexAsync(_sizes with { RebuildAfter = TimeSpan.Zero }); // Notes the deletion.
+        await IndexAsync(_sizes);
+        Assert.False(await IsListedAsync("zebra"));
     }
 
     [Theory]
@@ -138,6 +219,8 @@ public abstract class MessageSearchTests : IAsyncLifetime
 
     private static IEnumerable<RoomEvent> Chatter(int count) => Enumerable.Range(0, count).Select(number => new SaidEvent("ann", $"line {number}"));
 
+    private static RoomFile FileOf(string name) => new(Guid.NewGuid().ToString("N"), name, "text/plain", 3);
+
     private static async Task<List<(string, long)>> AllPagesAsync(Func<long, Task<MessagePage>> read)
     {
         List<(string, long)> found = [];
@@ -149,6 +232,9 @@ public abstract class MessageSearchTests : IAsyncLifetime
             if ((before = page.Before) == 0) return found;
         }
     }
+
+    private async Task<List<long>> FindAsync(string text) =>
+        (await AllPagesAsync(before => _search.InRoomsOfAsync("ann", new(text), before, 7))).ConvertAll(hit => hit.Item2);
 
     private List<(string, long)> Expected(MessageQuery query, params string[] rooms) =>
     [

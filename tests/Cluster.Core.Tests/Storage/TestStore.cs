@@ -4,6 +4,7 @@ using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Storage;
+using ActorCluster.UserData;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
@@ -65,6 +66,7 @@ internal sealed class TestStore : IDisposable
     {
         foreach (var statement in (string[])[.. JournalSchema.Statements(Address), .. RoomSchema.Statements(Address), .. RoomSchema.ForApplications(Address),
             .. new MentionTables(Address).Statements,
-            .. RoomSchema.ForConversations(Address), .. new IndexTables(Address).Statements, .. FileStore.Statements(Address), .. PresenceStore.Statements(Address)]) Execute(statement);
+            .. RoomSchema.ForConversations(Address), .. FileStore.Statements(Address), .. PresenceStore.Statements(Address),
+            .. SearchFeature.Tables.Concat(UserDataFeature.Tables).SelectMany(migration => migration.Statements(Address))]) Execute(statement);
     }
 }

@@ -24,6 +24,7 @@ public sealed class PostgresSignInTests
             Assert.Equal(1L, database.Execute($"SELECT count(*) FROM {schema}.sample_account"));
             Assert.Single(servers.Select(server => server.Code).Distinct());
             if (schema == "chat_2") await AccountManagementTests.ManageAsync(servers[0]);
+            if (schema == "chat_2") await FoldedNamesTests.RefreshAsync(servers[0]);
             foreach (var server in servers) await server.DisposeAsync();
         }
     }
