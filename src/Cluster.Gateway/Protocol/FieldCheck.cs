@@ -137,7 +137,6 @@ internal sealed class FieldCheck
         {
             ("history" or "Listen", _) when s_filters.Contains(name) => $"{name} would be ignored; only search takes it.",
             ("pinMessage", "off") => "off would be ignored; use unpinMessage.",
-            ("create", "text" or "act") => $"{name} would be ignored; a new room takes a title and a topic.",
             ("create", _) when s_plan.Contains(name) && RoomKey.KindOf(_command.Room ?? "") == RoomKind.Conference =>
                 $"{name} would be ignored; use schedule.",
             _ => null,

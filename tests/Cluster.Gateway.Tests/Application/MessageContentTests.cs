@@ -31,10 +31,10 @@ public sealed class MessageContentTests(TokenApp app) : IAsyncLifetime
     public async Task A_filter_sees_the_names_of_attached_files()
     {
         var rooms = app.Get<IChatRooms>();
-        await rooms.JoinAsync("attachments", "Uploader");
-        var plan = await rooms.UploadAsync("attachments", "Uploader", "plan.txt", new byte[2]);
-        var program = await rooms.UploadAsync("attachments", "Uploader", "bin/spam.exe", new byte[3]);
-        await using var client = await app.BrowserAsync(app.Token("Uploader"), node: 1);
+        await rooms.JoinAsync("attachments", "Attacher");
+        var plan = await rooms.UploadAsync("attachments", "Attacher", "plan.txt", new byte[2]);
+        var program = await rooms.UploadAsync("attachments", "Attacher", "bin/spam.exe", new byte[3]);
+        await using var client = await app.BrowserAsync(app.Token("Attacher"), node: 1);
 
         var both = await client.AskAsync(1, $""" "cmd":"say","room":"attachments","text":"","files":["{plan.Id}","{program.Id}"] """);
         var one = await client.AskAsync(2, $""" "cmd":"say","room":"attachments","text":"","files":["{plan.Id}"] """);
