@@ -36,9 +36,7 @@ internal sealed class MessageSearch : IMessageSearch
     public Task<MessagePage> InRoomsOfAsync(
         string user, MessageQuery query, long before, int limit, RoomFilter? allowed = null) => HostException.OfStoreAsync(async () =>
     {
-        var readable = await _journal.Lists.ReadableAsync(user).ConfigureAwait(false);
-        if (allowed is not null && await allowed(readable.Keys.Select(RoomJournal.RoomOf)).ConfigureAwait(false) is var rooms)
-            readable = readable.Where(room => rooms.Contains(RoomJournal.RoomOf(room.Key))).ToDictionary();
+        var readable = await _journal.Lists.ReadableAsync(user, allowed).ConfigureAwait(false);
         if (readable.Count == 0) return new MessagePage([]);
         if (before == 0) before = long.MaxValue;
         return await ByIndexAsync(new PageCollector(query, readable, limit, Sizes.ReadsMax), before).ConfigureAwait(false)

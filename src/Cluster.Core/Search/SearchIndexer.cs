@@ -10,7 +10,6 @@ namespace ActorCluster.Search;
 internal sealed class SearchIndexer : IAsyncDisposable
 {
     private const int ChangesPerCommit = 200;
-    private static readonly TimeSpan s_writersPause = TimeSpan.FromMilliseconds(20);
 
     private readonly StoreAddress _store;
     private readonly IndexSizes _sizes;
@@ -91,15 +90,8 @@ internal sealed class SearchIndexer : IAsyncDisposable
     private async Task<long> SettledAsync(CancellationToken stop)
     {
         var head = await _rows.HeadAsync().ConfigureAwait(false);
-        for (var writers = await WritersAsync().ConfigureAwait(false); writers.Count > 0;)
-        {
-            await Task.Delay(s_writersPause, stop).ConfigureAwait(false);
-            writers = [.. writers.Intersect(await WritersAsync().ConfigureAwait(false))];
-        }
-
+        await JournalPositions.SettleAsync(_store, _reader, stop).ConfigureAwait(false);
         return head;
-
-        Task<List<string>> WritersAsync() => JournalPositions.WritersAsync(_store, _reader);
     }
 
     private async Task NoteChangesAsync(long seen, long settled, List<Segment> segments, CancellationToken stop)
