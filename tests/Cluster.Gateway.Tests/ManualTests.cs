@@ -13,8 +13,8 @@ public sealed class ManualTests
     [Fact]
     public void The_design_lists_exactly_the_tables_that_the_code_names()
     {
-        var named = Files("src", "*.cs").SelectMany(file => Find(Read(file), @"""(ac_[a-z_]+)"""));
-        var listed = Find(Read("docs/design.md"), @"^\|.*").SelectMany(row => Find(row, "`(ac_[a-z_]+)`"));
+        var named = Files("src", "*.cs").SelectMany(file => Find(Read(file), @"""(ac_[a-z0-9_]+)"""));
+        var listed = Find(Read("docs/design.md"), @"^\|.*").SelectMany(row => Find(row, "`(ac_[a-z0-9_]+)`"));
 
         AssertSame(named, listed, "docs/design.md");
     }

@@ -3,8 +3,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Search;
 
 /// <summary>The tables of the search index. They are plain tables, so backups, restores and moves between databases carry them along.</summary>
-/// <remarks>Other keys or another folding need another prefix, so that no release reads segments that it did not define.</remarks>
-internal sealed class IndexTables(StoreAddress store, string prefix = "ac_search2")
+/// <remarks>Other keys or another folding need new tables, so that no release reads segments that it did not define.</remarks>
+internal sealed class IndexTables(StoreAddress store)
 {
     /// <summary>The <c>rebuild_at</c> of a segment that is to be rebuilt now.</summary>
     public const int AtOnce = 1;
@@ -13,15 +13,15 @@ internal sealed class IndexTables(StoreAddress store, string prefix = "ac_search
     public const int Held = -1;
 
     /// <summary>One row: <c>version</c> fences writers, and <c>seen</c> is the position up to which edits and deletions are noted.</summary>
-    public string State { get; } = store.Table($"{prefix}_state");
+    public string State { get; private init; } = store.Table("ac_search2_state");
 
     /// <summary>A segment that is not <c>live</c> is being written, or was replaced.</summary>
-    public string Segments { get; } = store.Table($"{prefix}_segment");
+    public string Segments { get; private init; } = store.Table("ac_search2_segment");
 
-    public string Parts { get; } = store.Table($"{prefix}_part");
+    public string Parts { get; private init; } = store.Table("ac_search2_part");
 
     /// <summary>The positions of messages that were edited since their segment was built.</summary>
-    public string Edits { get; } = store.Table($"{prefix}_edit");
+    public string Edits { get; private init; } = store.Table("ac_search2_edit");
 
     public IReadOnlyList<string> Statements =>
     [
@@ -82,5 +82,11 @@ internal sealed class IndexTables(StoreAddress store, string prefix = "ac_search
     private IndexTables[] Both => [new(store), Former(store)];
 
     /// <summary>The index of 0.2.1, which folds text differently. Only its nodes read and build it.</summary>
-    public static IndexTables Former(StoreAddress store) => new(store, "ac_search");
+    public static IndexTables Former(StoreAddress store) => new(store)
+    {
+        State = store.Table("ac_search_state"),
+        Segments = store.Table("ac_search_segment"),
+        Parts = store.Table("ac_search_part"),
+        Edits = store.Table("ac_search_edit"),
+    };
 }

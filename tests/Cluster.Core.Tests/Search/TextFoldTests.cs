@@ -18,7 +18,7 @@ public sealed class TextFoldTests
     {
         var folded = Encoding.UTF8.GetBytes(string.Join('|', s_characters.Select(TextFold.Of)));
 
-        // If this changes, IndexTables needs a new prefix.
+        // If this changes, the index needs new tables.
         Assert.Equal("f3e5bd6f4d5d5ce3", Convert.ToHexStringLower(SHA256.HashData(folded))[..16]);
     }
 
