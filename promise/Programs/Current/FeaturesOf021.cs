@@ -142,6 +142,8 @@ internal static class FeaturesOf021
     /// <summary>Reads everything that <see cref="UseAsync"/> and <see cref="EraseAsync"/> have stored. Changes no room.</summary>
     public static async Task<JsonObject> ReadAsync(Uri node)
     {
+        // First, because Mia's connection for the questions soon changes when she was last seen.
+        var export = await Web.Http.GetByteArrayAsync(new Uri(node, "/cluster/api/export?user=operator&of=Mia"));
         var answers = await RawUser.RunAsync(node, s_questions);
         answers["erasures"] = await ErasuresAsync(node);
         answers["accounts"] = await Web.JsonAsync(node, "GET /account/users?user=operator");
@@ -154,7 +156,6 @@ internal static class FeaturesOf021
             [.. sessions.Where(session => !(bool)session!["current"]!).Select(session => (JsonNode)$"{session!["id"]} from {session["address"]}")]);
         await Web.JsonAsync(node, "POST /account/sign-out", "{}", cookie);
 
-        var export = await Web.Http.GetByteArrayAsync(new Uri(node, "/cluster/api/export?user=operator&of=Mia"));
         using var zip = new ZipArchive(new MemoryStream(export));
         foreach (var entry in zip.Entries) answers[$"export {entry.FullName}"] = await JsonNode.ParseAsync(await entry.OpenAsync());
         return answers;

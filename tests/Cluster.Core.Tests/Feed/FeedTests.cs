@@ -98,9 +98,9 @@ public sealed class FeedTests(ITestOutputHelper output)
         await rooms.ReadUpToAsync("lobby", "reader", mention.Seq);
         await rooms.SayAsync(direct, "eve", "call me");
 
-        await TestCluster.UntilAsync("four are reported", () => _missed.Count, count => count >= 4);
+        await TestCluster.UntilAsync("five are reported", () => _missed.Count, count => count >= 5);
         Assert.Equal(
-            [("away", direct), ("away", "lobby"), ("u17", "lobby"), ("田中", "lobby")],
+            [("away", direct), ("away", "lobby"), ("blocker", RoomName.Direct("eve", "blocker")), ("u17", "lobby"), ("田中", "lobby")],
             _missed.Select(m => (m.User, m.Room)).OrderBy(m => $"{m}", StringComparer.Ordinal));
     }
 

@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Feed;
 using ActorCluster.Rooms;

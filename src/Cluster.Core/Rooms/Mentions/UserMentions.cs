@@ -118,12 +118,12 @@ internal sealed class UserMentions
         var users = stored is [{ IsResolved: true }, ..]
             ? stored.Select(row => row.User).OfType<string>()
             : (await Resolver.ResolveAsync([message]).ConfigureAwait(false)).Select(mention => mention.User);
-        return await UnreadByAsync(room, seq, message.Said.User, [.. users]).ConfigureAwait(false);
+        return await UnreadByAsync(room, seq, [.. users], notBlocking: message.Said.User).ConfigureAwait(false);
     }
 
-    /// <summary>Those of some users who are members, have not read a message, and have not blocked its author.</summary>
+    /// <summary>Those of some users who are members, have not read a message, and have not blocked the user who is named.</summary>
     public async Task<List<string>> UnreadByAsync(
-        string room, long seq, string author, IReadOnlyCollection<string> users) => users.Count == 0
+        string room, long seq, IReadOnlyCollection<string> users, string notBlocking = "") => users.Count == 0
         ? []
         : await _reader.ReadAsync(
             new(
@@ -132,7 +132,7 @@ internal sealed class UserMentions
                 WHERE m.room = @room AND {_store.Sql.Among("m.user_name", "users")} AND m.since > 0 AND m.read_to < @seq
                     AND {IsNotBlocked("m.user_name", "@author")}
                 """,
-                ("room", RoomJournal.IdOf(room)), ("users", _store.Sql.List(users)), ("seq", seq), ("author", author)),
+                ("room", RoomJournal.IdOf(room)), ("users", _store.Sql.List(users)), ("seq", seq), ("author", notBlocking)),
             row => row.GetString(0)).ConfigureAwait(false);
 
     private string IsNotBlocked(string user, string author) =>
