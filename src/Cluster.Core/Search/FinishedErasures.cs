@@ -5,6 +5,7 @@ namespace ActorCluster.Search;
 /// <summary>Finds the segments that still list messages of an erased user.</summary>
 /// <remarks>
 /// A node of 0.2.1 marks only its own index when it erases a user, and it rewrites some messages without an event.
+/// If it takes over an erasure from a newer node, it does not release the segments which that node has held.
 /// </remarks>
 internal sealed class FinishedErasures(StoreAddress store, StoreReader reader)
 {
@@ -42,10 +43,11 @@ internal sealed class FinishedErasures(StoreAddress store, StoreReader reader)
                 ids.UnionWith(await ListingAsync(some, SearchKeys.OfAuthor(user)).ConfigureAwait(false));
         }
 
-        var mark = $"UPDATE {_tables.Segments} SET rebuild_at = {IndexTables.AtOnce} WHERE id = @id AND rebuild_at <> {IndexTables.Held}";
+        var mark = $"UPDATE {_tables.Segments} SET rebuild_at = {IndexTables.AtOnce}";
         return
         [
-            .. ids.Select(id => new StoreStatement(mark, ("id", id))),
+            .. ids.Select(id => new StoreStatement($"{mark} WHERE id = @id", ("id", id))),
+            new($"{mark} WHERE rebuild_at = {IndexTables.Held}"),
             new($"UPDATE {Checked(store)} SET at = @at", ("at", finished.Max(erasure => erasure.At))),
         ];
     }

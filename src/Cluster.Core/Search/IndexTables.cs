@@ -10,7 +10,8 @@ internal sealed class IndexTables(StoreAddress store)
     public const int AtOnce = 1;
 
     /// <summary>The <c>rebuild_at</c> of a segment that is to be rebuilt when the running erasure has passed all rows.</summary>
-    public const int Held = -1;
+    /// <remarks>It is text because a number would get the minus sign of the node's culture, which may not be SQL's.</remarks>
+    public const string Held = "-1";
 
     /// <summary>One row: <c>version</c> fences writers, and <c>seen</c> is the position up to which edits and deletions are noted.</summary>
     public string State { get; private init; } = store.Table("ac_search2_state");

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Storage;
@@ -134,6 +135,41 @@ public abstract class MessageSearchTests : IAsyncLifetime
 
         Assert.False(await IsListedAsync("secret"));
         Assert.Equal([before[0]], before.Except(await _tables.LiveAsync(new StoreReader(_store.Address))));
+    }
+
+    [Fact]
+    public async Task An_erasure_that_a_node_of_0_2_1_has_taken_over_leaves_no_segment_held()
+    {
+        await _journal.AddAsync("lobby", [new SaidEvent("eve", "secret"), .. Chatter(50), new SaidEvent("ann", "zebra")]);
+        await _journal.AddAsync("lobby", Chatter(40));
+        await IndexAsync(_sizes);
+        await using var line = new StoreLine(_store.Address);
+        await _journal.AddAsync("lobby", new DeletedEvent("", 2));
+        await line.TransactAsync(db => db.RunAllAsync(_tables.Hold(2, 60)));
+
+        _store.Execute($"INSERT INTO {_store.Address.Table("ac_erasure")} VALUES('eve', 1000, 0, 0, 1, '')");
+        await IndexAsync(_sizes);
+        await _journal.AddAsync("lobby", new DeletedEvent("ann", 53));
+        await IndexAsync(_sizes with { RebuildAfter = TimeSpan.Zero }); // Notes the deletion.
+        await IndexAsync(_sizes);
+
+        Assert.Equal((false, false), (await IsListedAsync("secret"), await IsListedAsync("zebra")));
+    }
+
+    [Fact]
+    public async Task The_index_works_on_a_system_with_another_minus_sign()
+    {
+        var swedish = (CultureInfo)CultureInfo.InvariantCulture.Clone();
+        swedish.NumberFormat.NegativeSign = "\u2212";
+        CultureInfo.CurrentCulture = swedish; // Until this method returns.
+        await _journal.AddAsync("lobby", [new SaidEvent("ann", "needle"), .. Chatter(90)]);
+        await using var line = new StoreLine(_store.Address);
+
+        await IndexAsync(_sizes);
+        await line.TransactAsync(db => db.RunAllAsync([.. _tables.Hold(2, 3), .. _tables.Release]));
+
+        Assert.Equal(1, Convert.ToInt32(_store.Execute(_tables.CountOutdated)));
+        Assert.Equal([2], await FindAsync("needle"));
     }
 
     [Fact]
