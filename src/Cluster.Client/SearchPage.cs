@@ -12,7 +12,10 @@ public sealed record SearchPage(IReadOnlyList<FoundMessage> Found, long Before)
 /// <summary>Which messages a search is to find. It needs a text, an author or a message that was answered.</summary>
 public sealed record MessageSearch
 {
-    /// <summary>At most 100 characters. Each word must occur, in any order, also inside a longer word. Case, width and accents are ignored.</summary>
+    /// <summary>
+    /// At most 100 characters. Each word must occur in the text or in the name of a file, in any order, also inside a longer
+    /// word. Case, width and accents are ignored.
+    /// </summary>
     public string Text { get; init; } = "";
 
     /// <summary>A room of which the user is a member; null for all of them.</summary>

@@ -122,7 +122,7 @@ export interface SearchPage {
   found: { room: Room; item: Message }[];
   /** Continues with the next page; 0 on the last. A page may be short and not the last. */
   before: number;
-  /** The server's index is off or still being built, so only the newest messages were searched. */
+  /** The server's index is off, so only the newest messages were searched. */
   partial?: true;
 }
 export interface SearchOptions { room?: Room; author?: string; since?: Date | number; until?: Date | number; before?: number; limit?: number }
