@@ -19,8 +19,8 @@ public sealed class ClientConference
     public event Action<RoomItems>? ItemsReceived;
 
     /// <summary>
-    /// Raised when the user is no longer in the conference without having left: it ended, a host removed them, or they were
-    /// disconnected for too long (<see cref="ErrorCodes.NotInRoom"/>: join again).
+    /// Raised when the user is no longer in the conference without having left: it ended, a host removed them, the server's policy
+    /// rejects them, or they were disconnected for too long (<see cref="ErrorCodes.NotInRoom"/>: join again).
     /// </summary>
     public event Action<RoomEnded>? Ended;
 

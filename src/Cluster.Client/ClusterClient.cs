@@ -65,7 +65,10 @@ public sealed partial class ClusterClient : IAsyncDisposable
     /// </summary>
     public event Action<IReadOnlyList<PersonStatus>>? PeopleChanged;
 
-    /// <summary>A room's stream ended without a call of <see cref="LeaveAsync"/>: the user left elsewhere or is no member.</summary>
+    /// <summary>
+    /// A room's stream ended without a call of <see cref="LeaveAsync"/>: the user left elsewhere, is no member, or may no longer read it
+    /// (<see cref="ErrorCodes.NotAllowed"/>). The client does not join again by itself.
+    /// </summary>
     public event Action<RoomEnded>? RoomEnded;
 
     /// <summary>Raised when the connection is established or lost, or the server asks the client to move.</summary>

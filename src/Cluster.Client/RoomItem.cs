@@ -132,7 +132,10 @@ public sealed record RoomItems(string Room, IReadOnlyList<RoomItem> Items);
 /// <param name="Message">Why, for people.</param>
 public sealed record RoomEnded(string Room, string Code, string Message);
 
-/// <summary>The client was disconnected and missed more items than <see cref="ClusterClientOptions.NewestMax"/>.</summary>
+/// <summary>
+/// Items have expired before they were delivered, or the client was disconnected and missed more than
+/// <see cref="ClusterClientOptions.NewestMax"/>.
+/// </summary>
 /// <param name="Room">The room.</param>
 /// <param name="After">
 /// Items between the last delivered item and this sequence number were skipped; <see cref="ClusterClient.HistoryAsync"/> returns

@@ -13,9 +13,9 @@ const guests = (count, media, muted = false) => Array.from({ length: count }, (_
 
 /** Ann is in a conference with these people; the case is its server. */
 async function joined(people) {
-  const server = { wanted: [], refusal: null };
+  const server = { wanted: [], refusal: null, joins: 0 };
   const calls = {
-    join: async () => ({ seq: 1 }),
+    join: async () => ({ seq: ++server.joins }),
     state: async () => ({ seq: 1, people, hosts: ['ann'], waiting: [] }),
     async subscribe({ streams }) {
       if (server.refusal) throw server.refusal;
@@ -25,7 +25,8 @@ async function joined(people) {
   };
   const conference = new Conference({
     user: 'ann',
-    conference(_, { onItems }) {
+    conference(_, { onItems, onEnded }) {
+      server.end = onEnded;
       server.tell = (...items) => {
         onItems(items);
         return settled();
@@ -59,6 +60,24 @@ const cases = {
     server.refusal = null;
     await server.tell({ kind: 'placed', node: 'b' });
     assert.deepEqual(told, ['No.', null]);
+  },
+
+  async 'a rejection by the policy is told at once'() {
+    const { conference, server } = await joined(guests(1, ['audio']));
+    const told = [];
+    conference.streams.onTrouble = (_, message) => told.push(message);
+    server.refusal = { code: 'NotAllowed', message: 'Not any more.' };
+    await server.tell({ kind: 'placed', node: 'a' });
+    assert.deepEqual(told, ['Not any more.']);
+  },
+
+  async 'a participant whom the policy rejects does not join again'() {
+    const { conference, server } = await joined(guests(1, []));
+    const told = [];
+    conference.onEnded = code => told.push(code);
+    server.end('NotAllowed', 'Not any more.');
+    await settled();
+    assert.deepEqual([told, server.joins], [['NotAllowed'], 1]);
   },
 
   async 'a host who is removed is none any more'() {

@@ -2,6 +2,7 @@ using System.Security.Claims;
 using ActorCluster.Admin;
 using ActorCluster.Commands;
 using ActorCluster.Gateway.Tests.Hosts;
+using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Builder;
@@ -29,7 +30,7 @@ internal sealed class TestNode : IAsyncDisposable
 
     public static Task<TestNode> StartAsync() => StartAsync(new MemoryHost("node1", new MemoryCluster()));
 
-    public static async Task<TestNode> StartAsync(MemoryHost host)
+    public static async Task<TestNode> StartAsync(MemoryHost host, IRoomPolicy? policy = null)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
@@ -38,6 +39,7 @@ internal sealed class TestNode : IAsyncDisposable
         builder.Services.AddSingleton<IChatHost>(host).AddSingleton<IGatewayNode>(host).AddSingleton<TimeProvider>(host.Time).AddSingleton<IRoomFiles>(host.Cluster.Files);
         builder.Services.AddSingleton<ClusterGateway>().AddSingleton<IChatFront>(provider => provider.GetRequiredService<ClusterGateway>());
         builder.Services.AddSingleton<IStartupFilter, HandshakeFilter>();
+        if (policy is not null) builder.Services.AddSingleton(policy).AddSingleton(new OptionsFeature(null!, new ClusterOptions(), "Cluster", []));
         var app = builder.Build();
         app.UseWebSockets();
         app.Use((context, next) =>

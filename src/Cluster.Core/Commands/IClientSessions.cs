@@ -25,7 +25,7 @@ public interface IClientSessions
     /// </summary>
     /// <remarks>
     /// A subscription that is rejected, or for which the policy fails, ends with <c>left</c>. The user stays a member of a chat room,
-    /// but leaves a conference. The result counts the subscriptions that ended, and lists members that run 0.2.1 as unreached.
+    /// but leaves a conference. The result counts the subscriptions that ended. A member that runs 0.2.1 never confirms it.
     /// </remarks>
     /// <param name="user">The user's id.</param>
     /// <param name="cancel">Stops the wait; subscriptions may still end.</param>

@@ -95,9 +95,15 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
             return true;
         }
 
-        End(rejection);
-        if (ConferenceKey.Is(key)) await subscriber.LeaveAsync(key).ConfigureAwait(false);
+        await RevokeAsync(rejection).ConfigureAwait(false);
         return false;
+    }
+
+    /// <summary>Ends it for the policy's reason. The user leaves a conference, whose media would go on without the stream.</summary>
+    public Task RevokeAsync(Rejection reason)
+    {
+        End(reason);
+        return ConferenceKey.Is(key) ? subscriber.LeaveAsync(key) : Task.CompletedTask;
     }
 
     /// <summary>Adds the items that follow the cursor without a gap to an empty list. Pass each through <see cref="Take"/>.</summary>

@@ -15,7 +15,7 @@ internal sealed record SubscriptionServices(CommandDispatcher Dispatcher, RoomRe
 internal sealed class Subscriber(SubscriptionServices services, Caller caller)
 {
     /// <summary>A policy may use a database, and a call that waits for its pool would run out of time.</summary>
-    private const int RechecksAtOnce = 16;
+    private static readonly ParallelOptions s_rechecksAtOnce = new() { MaxDegreeOfParallelism = 16 };
 
     private readonly List<RoomSubscription> _open = [];
     private volatile Caller _caller = caller;
@@ -23,12 +23,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
 
     public string User { get; } = caller.User;
 
-    /// <summary>Replaced when the sign-in is renewed.</summary>
-    public Caller Caller
-    {
-        get => _caller;
-        set => _caller = value;
-    }
+    public Caller Caller => _caller;
 
     /// <inheritdoc cref="IRoomFollower.OnlyWatches" />
     public bool OnlyWatches { get; init; }
@@ -73,20 +68,36 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// <summary>Asks the policy again about each subscription. Returns in how many rooms one has ended.</summary>
     public async Task<int> RecheckAsync()
     {
-        RoomSubscription[] open;
-        lock (_open)
-        {
-            _rechecks++;
-            open = [.. _open];
-        }
-
+        var open = BeginRecheck();
         foreach (var subscription in open) subscription.Suspend();
         var ended = new ConcurrentBag<string>();
-        await Parallel.ForEachAsync(open, new ParallelOptions { MaxDegreeOfParallelism = RechecksAtOnce }, async (subscription, _) =>
+        await Parallel.ForEachAsync(open, s_rechecksAtOnce, async (subscription, _) =>
         {
             if (!await subscription.RecheckAsync().ConfigureAwait(false)) ended.Add(subscription.Key);
         }).ConfigureAwait(false);
         return ended.Distinct().Count();
+    }
+
+    /// <summary>Takes a renewed sign-in, and ends the subscriptions that the policy rejects with it.</summary>
+    /// <remarks>The former sign-in still holds, so no subscription waits for the policy, or ends because that fails.</remarks>
+    /// <exception cref="HostException">The policy has failed, and the former sign-in stays.</exception>
+    public async Task RenewAsync(Caller renewed)
+    {
+        var former = _caller;
+        _caller = renewed;
+        try
+        {
+            await Parallel.ForEachAsync(BeginRecheck(), s_rechecksAtOnce, async (subscription, _) =>
+            {
+                var rejection = await services.Dispatcher.AuthorizeAsync(renewed, RoomEffects.Read, subscription.Key).ConfigureAwait(false);
+                if (rejection is not null) await subscription.RevokeAsync(rejection).ConfigureAwait(false);
+            }).ConfigureAwait(false);
+        }
+        catch (HostException)
+        {
+            _caller = former;
+            throw;
+        }
     }
 
     /// <summary>Ends the connection, and takes the user out of its conferences, whose media would go on without it.</summary>
@@ -137,6 +148,17 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         catch (HostException)
         {
             // The conference drops the user when they have been without a connection for long enough.
+        }
+    }
+
+    /// <summary>Returns the subscriptions to ask about. Those that are opening ask again by themselves.</summary>
+    private RoomSubscription[] BeginRecheck()
+    {
+        if (services.Dispatcher.Authorizer is null) return [];
+        lock (_open)
+        {
+            _rechecks++;
+            return [.. _open];
         }
     }
 }

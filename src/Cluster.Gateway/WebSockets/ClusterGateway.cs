@@ -243,11 +243,12 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         var now = Now;
         var unfit = _node.IsStranded ? "This node cannot reach the database or other nodes." : _node.IsBackEnd ? "This node is a back end now." : null;
         var utcNow = UtcNow;
+        var spreadMs = SpreadMs; // Once: counting the sessions takes all locks of their dictionary.
         Streams.End(open => unfit is not null || open.ExpiresAt <= utcNow);
         foreach (var (session, _) in _sessions)
         {
             if (unfit is not null) _ = SendAwayAsync(session, unfit);
-            try { session.Tick(now); }
+            try { session.Tick(now, spreadMs); }
             catch (Exception cause) { _log.SessionFailed(cause, session.User); } // On a timer's thread it would end the process, and with it everybody's session.
         }
     }

@@ -141,11 +141,11 @@ internal sealed class GatewaySession
         Subscriber.SignOut(() => Dismiss(code, message));
 
     /// <summary>Does what waits for time alone. To be called about four times a second.</summary>
-    public void Tick(TimeSpan now)
+    public void Tick(TimeSpan now, int spreadMs)
     {
         Subscriptions.LookAtHeld();
         if (Writer.IsClosing) return;
-        SignIn.Tick(now);
+        SignIn.Tick(now, spreadMs);
         if (!Writer.IsTooSlow(now)) return;
         Log.TooSlow(User);
         Dismiss("TooSlow", "The connection takes data too slowly; connect again.");

@@ -15,7 +15,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
     public async Task AnswerAsync()
     {
         // While the database is unavailable here, the room's node may still reach it. It is asked for what this node does not remember.
-        if (session.Gateway.Host.State is HostState.StoreAway && await TryAnswerFromMemoryAsync().ConfigureAwait(false)) return;
+        if (session.Gateway.Host.State is HostState.StoreAway && await TryAnswerWithoutRoomAsync().ConfigureAwait(false)) return;
         Result<RoomAccess> access;
         try
         {
@@ -35,6 +35,15 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
 
     private static int BytesOf(RoomItem item) => ServerFrames.Item(item).Length;
 
+    private async Task<bool> TryAnswerWithoutRoomAsync()
+    {
+        if (await session.Gateway.Dispatcher.AuthorizeAsync(session.Caller, RoomEffects.Read, key).ConfigureAwait(false) is not { } rejection)
+            return await TryAnswerFromMemoryAsync().ConfigureAwait(false);
+        session.Commands.Answer(ServerFrames.Error(command.Id, rejection));
+        return true;
+    }
+
+    /// <summary>Call it only once the policy has allowed reading.</summary>
     private Task<bool> TryAnswerFromMemoryAsync() => session.Pages.TryAnswerAsync(() => Task.FromResult(FromMemory()));
 
     private HistoryRange RangeOf(RoomAccess access) => command.Fields.Before > 0

@@ -74,15 +74,13 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
 
         if (renewed.User != session.User)
             return ServerFrames.Error(command.Id, "OtherUser", $"The access token is not of {session.User}.", retry: false);
-        _credentials = renewed;
-        session.Subscriber.Caller = renewed.ToCaller();
-        await session.Subscriber.RecheckAsync().ConfigureAwait(false);
+        if (await TryTakeAsync(renewed).ConfigureAwait(false) is { } failure) return ServerFrames.Error(command.Id, failure);
         await Gateway.DisplayNames.NoteAsync(renewed).ConfigureAwait(false);
         return ServerFrames.Ok(command.Id, w => ServerFrames.WriteExpiry(w, renewed.ExpiresAt - Gateway.UtcNow));
     }
 
     /// <summary>Ends a connection whose credentials have expired, and keeps what the welcome has said up to date.</summary>
-    public void Tick(TimeSpan now)
+    public void Tick(TimeSpan now, int spreadMs)
     {
         if (Credentials.ExpiresAt is { } expiry && expiry <= Gateway.UtcNow)
         {
@@ -97,10 +95,9 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
             session.Writer.Send(ServerFrames.Token(Gateway.Tokens.Issue(session.User, Client, Gateway.UtcNow)));
         }
 
-        var spread = Gateway.SpreadMs;
-        if (Math.Abs(spread - _spreadMs) <= Math.Max(SpreadStepMs, _spreadMs / 2)) return;
-        _spreadMs = spread;
-        session.Writer.Send(ServerFrames.Spread(spread));
+        if (Math.Abs(spreadMs - _spreadMs) <= Math.Max(SpreadStepMs, _spreadMs / 2)) return;
+        _spreadMs = spreadMs;
+        session.Writer.Send(ServerFrames.Spread(spreadMs));
     }
 
     private static ClientId NewClient()
@@ -108,5 +105,22 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         Span<byte> bits = stackalloc byte[16];
         RandomNumberGenerator.Fill(bits);
         return new ClientId(BinaryPrimitives.ReadUInt128BigEndian(bits));
+    }
+
+    /// <summary>Null unless the policy fails, which leaves the former credentials in place.</summary>
+    private async Task<Rejection?> TryTakeAsync(Credentials renewed)
+    {
+        var former = _credentials;
+        _credentials = renewed; // First, so that a sign-out of their session finds this connection meanwhile.
+        try
+        {
+            await session.Subscriber.RenewAsync(renewed.ToCaller()).ConfigureAwait(false);
+            return null;
+        }
+        catch (HostException failure)
+        {
+            _credentials = former;
+            return Failures.Of(failure);
+        }
     }
 }

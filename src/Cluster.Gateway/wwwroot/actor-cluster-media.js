@@ -330,7 +330,7 @@ class Job {
         this.#hasTold = false;
         failures = 0;
       } catch (error) {
-        const isFinal = ['MediaRefused', 'NotInRoom', 'Ended', 'Removed', 'Disposed'].includes(error.code);
+        const isFinal = ['MediaRefused', 'NotAllowed', 'NotInRoom', 'Ended', 'Removed', 'Disposed'].includes(error.code);
         if (!this.#isStopped && !(error instanceof StillMissing) && (isFinal || failures === TOLD_AFTER)) {
           this.#hasTold = true;
           this.#tell(error.message, error.code);

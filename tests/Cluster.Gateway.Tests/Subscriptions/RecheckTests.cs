@@ -1,9 +1,12 @@
+using System.Security.Claims;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 using ActorCluster.Sessions;
 using Microsoft.AspNetCore.SignalR.Client;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;
 
@@ -41,7 +44,7 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
     public async Task A_subscription_that_opens_during_a_recheck_shows_nothing(StreamTransport transport)
     {
         await JoinAndSayAsync();
-        var recheck = RecheckDuringNextReadAsync();
+        var recheck = RecheckDuringNextReadAsync(_room);
 
         await using var stream = node.Subscribe(transport, _user, "room", _room, after: 1);
 
@@ -54,12 +57,49 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
     {
         await JoinAndSayAsync();
         await using var client = await RawClient.GreetAsync(node.Url, _user);
-        var recheck = RecheckDuringNextReadAsync();
+        var recheck = RecheckDuringNextReadAsync(_room);
 
         Assert.Equal("ok", (string?)(await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\",\"newest\":5"))["op"]);
 
         Assert.Equal("NotAllowed", (string?)(await client.NextAsync("left"))["code"]);
         await recheck;
+    }
+
+    [Fact]
+    public async Task A_join_that_was_allowed_before_a_recheck_does_not_stay_in_the_conference()
+    {
+        var conference = ConferenceKey.Of(_room);
+        await using var hub = await node.HubAsync(_user);
+        var recheck = RecheckDuringNextReadAsync(conference);
+
+        await hub.InvokeAsync<JsonElement>("Command", "join", new { conference = _room });
+
+        Assert.Equal(0, await recheck);
+        await Eventually.IsAsync("the user has left", async () => !await IsInAsync(conference), () => "a participant", TimeSpan.FromSeconds(10));
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    public async Task A_recheck_ends_subscriptions_on_all_nodes()
+    {
+        using var folder = new TempFolder();
+        await using var one = await RealNode.StartAsync(folder, after: services => services.AddSingleton<IRoomPolicy>(node.Policy));
+        await using var two = await RealNode.StartAsync(folder, "node2", after: services => services.AddSingleton<IRoomPolicy>(node.Policy));
+        await using var near = await RawClient.GreetAsync(one.Url, _user);
+        await using var far = await RawClient.GreetAsync(two.Url, _user);
+        foreach (var client in (RawClient[])[near, far]) await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\"");
+        node.Policy.Forbid(_room, RoomWish.Read);
+
+        var result = await one.Get<IClientSessions>().RecheckUserAsync(_user);
+        await one.Get<IChatRooms>().SayAsync(_room, _user, "secret");
+
+        Assert.Equal((2, 0), (result.Connections, result.Unreached.Count));
+        foreach (var client in (RawClient[])[near, far])
+        {
+            var frame = await client.NextAsync();
+            if ((string?)frame!["op"] == "rooms") frame = await client.NextAsync();
+            Assert.Equal(("left", "NotAllowed"), ((string?)frame!["op"], (string?)frame["code"]));
+        }
     }
 
     [Fact]
@@ -159,6 +199,40 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         await client.NextAsync("ok");
     }
 
+    [Fact]
+    public async Task A_renewal_for_which_the_policy_fails_has_no_effect_and_can_be_retried()
+    {
+        await JoinAndSayAsync();
+        await using var client = await RawClient.GreetAsync(node.Url, _user, $$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}""");
+        await client.NextAsync("items");
+        node.Policy.Set(_room, RoomWish.Read, () => throw new InvalidOperationException("The policy is down."));
+
+        await client.SendAsync($$"""{"op":"cmd","id":1,"cmd":"renew","accessToken":"{{_user}}/second"}""");
+
+        var answer = await client.NextAsync("err");
+        Assert.Equal(("Unavailable", true), ((string?)answer["code"], (bool?)answer["retry"]));
+        Assert.Equal(0, (await node.Get<IClientSessions>().DisconnectSessionAsync(_user, "second")).Connections);
+        await Rooms.SayAsync(_room, _user, "still allowed");
+        Assert.Equal(3, (int?)(await client.NextAsync("items"))["items"]![0]!["seq"]);
+        node.Policy.Allow(_room, RoomWish.Read);
+        Assert.Equal("ok", (string?)(await client.AskAsync(2, $"\"cmd\":\"renew\",\"accessToken\":\"{_user}/second\""))["op"]);
+    }
+
+    [Fact]
+    public async Task A_guest_who_may_no_longer_read_learns_no_names()
+    {
+        await node.Get<IConferences>().JoinAsync(_room, _user);
+        await node.Get<IChatHost>().SetDisplayNameAsync(_user, "Kim");
+        var guest = new Caller(_user, new ClaimsPrincipal()) { Guest = new GuestLink(_room, Generation: 0, DateTimeOffset.MaxValue) };
+        var request = new UsersRequest([_user], Text: null, Limit: 0);
+        var dispatcher = node.Get<ClusterGateway>().Dispatcher;
+        Assert.Single((await dispatcher.DispatchAsync(guest, request)).Value);
+
+        node.Policy.Forbid(ConferenceKey.Of(_room), RoomWish.Read);
+
+        Assert.Empty((await dispatcher.DispatchAsync(guest, request)).Value);
+    }
+
     private async Task JoinAndSayAsync()
     {
         await Rooms.JoinAsync(_room, _user);
@@ -173,12 +247,12 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
     }
 
     /// <summary>The policy allows the next read, but only after it has changed its mind and a whole recheck has run.</summary>
-    private Task<int> RecheckDuringNextReadAsync()
+    private Task<int> RecheckDuringNextReadAsync(string key)
     {
         var done = new TaskCompletionSource<int>();
-        node.Policy.Set(_room, RoomWish.Read, async () =>
+        node.Policy.Set(key, RoomWish.Read, async () =>
         {
-            node.Policy.Forbid(_room, RoomWish.Read);
+            node.Policy.Forbid(key, RoomWish.Read);
             done.SetResult(await RecheckAsync());
             return null;
         });

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorCluster.Client;
+using ActorCluster.Gateway.Tests.Hosts;
 using static ActorCluster.Gateway.Tests.Frames;
 
 namespace ActorCluster.Gateway.Tests;
@@ -52,6 +53,23 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
         node.Cluster.IsStoreAway = false;
         Assert.Equal(ErrorCodes.NotInRoom, (await Assert.ThrowsAsync<CommandRefusedException>(() => strangers.WaitAsync(TimeSpan.FromSeconds(20)))).Code);
         Assert.Equal(7, await ada.Client.SayAsync("r", "again"));
+    }
+
+    [Fact]
+    public async Task A_page_from_memory_needs_the_policys_permission_too()
+    {
+        var policy = new ChangingPolicy();
+        await using var node = await TestNode.StartAsync(new MemoryHost("node1", new MemoryCluster()), policy);
+        await using var ada = await ChatUser.ConnectAsync("ada", node.Url);
+        await ada.Client.JoinAsync("r");
+        await ada.Client.SayAsync("r", "hello");
+        await ada.UntilSeenAsync("r", 2);
+        node.Cluster.IsStoreAway = true;
+        Assert.True((await ada.Client.HistoryAsync("r", 1, 5)).IsStale);
+
+        policy.Forbid("r", RoomWish.Read);
+
+        Assert.Equal(ErrorCodes.NotAllowed, (await Assert.ThrowsAsync<CommandRefusedException>(() => ada.Client.HistoryAsync("r", 1, 5))).Code);
     }
 
     [Fact]

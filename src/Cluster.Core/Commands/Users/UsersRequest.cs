@@ -39,7 +39,9 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
     /// <summary>A guest learns the names of those who are in the conference with them, and of nobody else.</summary>
     private async Task<Result<IReadOnlyList<UserProfile>>> ForGuestAsync(RequestContext context, GuestLink link)
     {
-        var standing = await context.Host.StandingAsync(ConferenceKey.Of(link.Conference), context.Caller.User, withState: true).ConfigureAwait(false);
+        var conference = ConferenceKey.Of(link.Conference);
+        if ((await context.AllowedAsync(RoomEffects.Read, [conference]).ConfigureAwait(false)).Count == 0) return Shown([]);
+        var standing = await context.Host.StandingAsync(conference, context.Caller.User, withState: true).ConfigureAwait(false);
         var here = standing.Conference?.People.Where(person => person.Standing == PersonStanding.Here).Select(person => person.Name) ?? [];
         return Ids.Intersect(here).ToList() is { Count: > 0 } ids ? await DescribeAsync(context, ids).ConfigureAwait(false) : Shown([]);
     }
