@@ -14,6 +14,7 @@ public sealed class EffectTests(EffectTests.App app) : IClassFixture<EffectTests
     [InlineData("PUT rooms/R/members/me", null, "Join Read")]
     [InlineData("PUT rooms/R-new/members/me", null, "Create Join Read")]
     [InlineData("POST rooms/R-new", null, "Create Read")]
+    [InlineData("POST direct/R-new", null, "Create Join Read")]
     [InlineData("DELETE rooms/R/members/me", null, "")]
     [InlineData("POST rooms/R/messages", """{"text":"a"}""", "Speak")]
     [InlineData("PATCH rooms/R/messages/2", """{"text":"a"}""", "Speak")]

@@ -22,6 +22,7 @@ internal sealed class StateEffects(IChatHost host)
             (JoinCommand, RoomKind.Public or RoomKind.Conference)
                 when caller.Guest is null && (await host.StandingAsync(room, caller.User).ConfigureAwait(false)).Head == 0 =>
                 command.Effects | RoomEffects.Create,
+            (CreateCommand, RoomKind.Direct) => command.Effects | RoomEffects.Join,
             (SayCommand, RoomKind.Direct) when !await HasBegunAsync(room, caller.User).ConfigureAwait(false) =>
                 command.Effects | RoomEffects.Join,
             (DeleteCommand delete, _) when await IsOwnAsync(room, delete).ConfigureAwait(false) => RoomEffects.None,
