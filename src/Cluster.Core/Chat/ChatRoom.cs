@@ -37,6 +37,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     /// <summary>Null unless it is a conversation of which a user was erased.</summary>
     private ErasedPartners? _erased;
+
+    /// <summary>The newest message since the last snapshot; 0 for none.</summary>
+    private long _lastMessage;
     private string? _createdBy;
     private bool _isOwned;
     private bool _isClosed;
@@ -109,8 +112,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             case ErasedEvent erased:
                 Succession.Forget(erased.User);
                 return [];
-            case SaidEvent when _erased is not null:
-                return _erased.AfterMessage();
+            case SaidEvent:
+                _lastMessage = seq;
+                return _erased?.AfterMessage() ?? [];
             case ManagedEvent managed:
                 return Apply(managed);
             default:
@@ -204,7 +208,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         var user = erase.User;
         if (!RoomKey.PeopleOf(key).Contains(user)) yield break;
         if (_blockers.Contains(user) && !erase.Keeps(Gains.Block)) yield return new BlockedEvent(user, IsOff: true);
-        yield return new ErasedEvent(user, erase.Keeps(Gains.Membership) ? erase.UpTo : 0);
+        yield return new ErasedEvent(user, erase.KeepsMembership(since: _lastMessage) ? erase.UpTo : 0);
     }
 
     private RoomDecision Manage(ManageCommand manage, RoomRole own)

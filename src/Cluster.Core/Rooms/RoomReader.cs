@@ -34,6 +34,7 @@ internal sealed class RoomReader : IRoomFollower, IDisposable
         while (!relay.IsOutdated)
         {
             items.Clear();
+            var erasures = relay.Erasures;
             var isHere = relay.TryRead(after ?? long.MaxValue, items, PageItems, out var last);
             Cursor = after ??= last;
             if (!isHere && last is not null)
@@ -46,6 +47,7 @@ internal sealed class RoomReader : IRoomFollower, IDisposable
             foreach (var item in items)
             {
                 if (relay.IsOutdated) yield break;
+                if (relay.Erasures != erasures) break; // The caller may take long for each item, so the rest is read again.
                 yield return item;
                 Cursor = after = item.Seq;
                 At = item.AtUnixMs;

@@ -42,10 +42,17 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
     public bool HasSeveral => _groupsCopy is [_, _, ..] or [{ IsSingle: false }];
 
     /// <summary>The frame that was made last.</summary>
-    public RoomFrame? Frame
+    public RoomFrame? Frame => _frame;
+
+    /// <inheritdoc cref="RecentErasures.Count" />
+    public int Erasures => driver.Erasures.Count;
+
+    /// <summary>Offers the other followers a frame that was made of these items.</summary>
+    public void Share(RoomFrame frame, IReadOnlyList<RoomItem> items)
     {
-        get => _frame;
-        set => _frame = value;
+        // In this order, so that either this check or an erasure that runs meanwhile takes it back.
+        Interlocked.Exchange(ref _frame, frame);
+        if (driver.Erasures.ConcernAny(items)) _frame = null;
     }
 
     /// <summary>False when the last follower has just gone: another relay is to be made.</summary>
@@ -123,12 +130,12 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
         TellAll();
     }
 
-    /// <inheritdoc cref="RoomStream.DropThrough" />
-    public void DropThrough(string user)
+    /// <summary>Drops what this node remembers of users who were just erased.</summary>
+    public void DropErased()
     {
         lock (_lock)
         {
-            _stream.DropThrough(user);
+            _stream.DropThrough(driver.Erasures.Concern);
             _frame = null;
         }
     }
@@ -142,7 +149,11 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
     /// <inheritdoc cref="RoomStream.Preceded" />
     public void Preceded(IReadOnlyList<RoomItem> items)
     {
-        lock (_lock) _stream.Preceded(items);
+        lock (_lock)
+        {
+            _stream.Preceded(items);
+            DropErasedAmong(items);
+        }
     }
 
     /// <inheritdoc cref="RoomRelayDriver.ReadAsync" />
@@ -167,6 +178,7 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
         {
             var before = _stream.Last;
             _stream.News(items);
+            DropErasedAmong(items);
             Grown();
             _untold += _stream.Last - before;
             if (_stream.Last == before || _isResting) return;
@@ -194,6 +206,12 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
         Volatile.Write(ref _ticks, 0);
         driver.Subscribe(this);
         if (_isDead) driver.Unsubscribe(this); // The last follower went meanwhile, and its word may have come first.
+    }
+
+    /// <summary>Under the lock, for items that have just come in.</summary>
+    private void DropErasedAmong(IReadOnlyList<RoomItem> items)
+    {
+        if (driver.Erasures.ConcernAny(items)) _stream.DropThrough(driver.Erasures.Concern);
     }
 
     /// <summary>Under the lock.</summary>
@@ -241,7 +259,8 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
             catch (Exception) { } // It was told; read again, as while the store is away.
             lock (_lock)
             {
-                if (items is not null) _stream.Filled(items);
+                _stream.Filled(items ?? []);
+                DropErasedAmong(items ?? []);
                 Volatile.Write(ref _newest, _stream.Last);
                 _isFilling = _stream.IsBehind && !_isDead && !IsOutdated;
                 if (!_isFilling) break;

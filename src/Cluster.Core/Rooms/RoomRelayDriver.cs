@@ -14,7 +14,6 @@ internal sealed class RoomRelayDriver : IDisposable
     private readonly IRoomHost _host;
     private readonly Action<string> _tellFault;
     private readonly Timer _clock;
-    private volatile int _erasures;
 
     /// <param name="host">Has the rooms.</param>
     /// <param name="tellFault">Called once for each reason why items cannot be read, such as one that was written by a newer release.</param>
@@ -25,6 +24,8 @@ internal sealed class RoomRelayDriver : IDisposable
         host.UserErased += DropItemsOf;
         _clock = new Timer(_ => Tick(), null, TickEvery, TickEvery);
     }
+
+    public RecentErasures Erasures { get; } = new();
 
     /// <summary>Follows a room; the follower is called whenever there may be something to read, until it is taken off the relay again.</summary>
     public RoomRelay Follow(string room, IRoomFollower follower)
@@ -46,9 +47,8 @@ internal sealed class RoomRelayDriver : IDisposable
     {
         var items = new List<RoomItem>();
         if (_rooms.TryGetValue(room, out var relay) && relay.TryPage(after, items, limit, head)) return items;
-        var erasures = _erasures; // Rows that were read before an erasure must not be kept after it.
         var rows = await ReadAsync(room, after, limit).ConfigureAwait(false);
-        if (rows is not null && erasures == _erasures) relay?.Preceded(rows);
+        if (rows is not null) relay?.Preceded(rows);
         return rows;
     }
 
@@ -94,13 +94,14 @@ internal sealed class RoomRelayDriver : IDisposable
     {
         var oldest = _host.OldestUnixMs;
         var rooms = _rooms.Count;
+        Erasures.Expire();
         foreach (var (_, relay) in _rooms) relay.Tick(oldest, rooms);
     }
 
     private void DropItemsOf(string user)
     {
-        Interlocked.Increment(ref _erasures);
-        foreach (var (_, relay) in _rooms) relay.DropThrough(user);
+        Erasures.Add(user);
+        foreach (var (_, relay) in _rooms) relay.DropErased();
     }
 
     private void OutdateAll()

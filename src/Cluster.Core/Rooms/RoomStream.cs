@@ -71,9 +71,8 @@ internal sealed class RoomStream
         return true;
     }
 
-    /// <summary>Drops the items up to the last one with anything of a user, so that readers get them from the journal.</summary>
-    public void DropThrough(string user) => _window.RemoveRange(0, 1 + _window.FindLastIndex(
-        item => item.Event.User == user || (item.Event is SaidEvent said && said.HasReactionOf(user))));
+    /// <summary>Drops the items up to the last one that fits, so that readers get them from the journal.</summary>
+    public void DropThrough(Predicate<RoomItem> fits) => _window.RemoveRange(0, 1 + _window.FindLastIndex(fits));
 
     /// <summary>Cuts the window to its share of a node's memory. What has come since the last call stays, because readers may be about to ask for it.</summary>
     /// <param name="rooms">How many rooms the node follows.</param>

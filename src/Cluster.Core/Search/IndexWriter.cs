@@ -9,7 +9,7 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
     private const int PartsPerCommit = 256;
 
     private readonly IndexTables _tables = tables;
-    private readonly StoreLine _line = new(store, db => store.IsPostgres ? Task.CompletedTask : db.RunAsync("PRAGMA secure_delete=ON"));
+    private readonly StoreLine _line = new(store);
     private long _version;
 
     /// <summary>Reads the version that later calls expect. Returns the position up to which changes are noted.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Feed;
 using ActorCluster.Legacy;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
@@ -148,6 +149,7 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
         [
             new PresenceStore(_store).Delete(_user),
             .. journal.Mentions.Tables.Forget(_user),
+            new StuckTable(_store).ForgetCauses,
             new($"DELETE FROM {_store.Table(RoomSchema.DisplayNames)} WHERE user_name = @user", ("user", _user)),
         ], stop).ConfigureAwait(false);
     }

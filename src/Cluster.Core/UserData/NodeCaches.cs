@@ -1,6 +1,8 @@
 using ActorCluster.Commands;
+using ActorCluster.Feed;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
+using ActorCluster.Storage;
 using Akka.Actor;
 
 namespace ActorCluster.UserData;
@@ -16,9 +18,17 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
 
     /// <summary>Passes over members of a release that cannot do it. Their update empties their memory.</summary>
     /// <exception cref="HostException">A member has not confirmed it.</exception>
-    public Task DropAsync(string user, CancellationToken stop) => Task.WhenAll(
-        node.Roster.In.Where(member => node.IsParticipant(member) && member.Has(EraseCodec.Capability))
-            .Select(member => AskAsync(member, user, stop)));
+    /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
+    public async Task DropAsync(string user, CancellationToken stop)
+    {
+        // Not the last heartbeat's snapshot: a node that has joined since may hold the rows already.
+        var roster = await node.Life!.Place.ReadAsync().WaitAsync(stop).ConfigureAwait(false);
+        var members = roster.In.Where(member => node.IsParticipant(member) && member.Has(EraseCodec.Capability));
+        await Task.WhenAll(members.Select(member => AskAsync(member, user, stop))).ConfigureAwait(false);
+
+        // Feed handlers keep rows for a moment, and are not told.
+        await Task.Delay(FreshRows.FreshFor, stop).ConfigureAwait(false);
+    }
 
     private async Task AskAsync(Life member, string user, CancellationToken stop)
     {

@@ -17,6 +17,15 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     /// <summary>A stream keeps the name by which the client opened it, so what a name means does not change on a connection.</summary>
     private ImmutableDictionary<string, string> _partners = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>Partners whose accounts are probably about to be deleted. The id's next owner would get what is written to them.</summary>
+    private ImmutableHashSet<string> _erased = [];
+
+    /// <summary>From now on the directory is asked before each message to this user.</summary>
+    public void Erased(string id)
+    {
+        if (_partners.ContainsValue(id)) ImmutableInterlocked.Update(ref _erased, static (known, one) => known.Add(one), id);
+    }
+
     /// <summary>The room that the client means, however it spells the name; null if no room can have that name.</summary>
     public string? KeyOf(string room)
     {
@@ -44,7 +53,8 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     }
 
     public bool NeedsDirectory(ClientFrame.Command command) => directory is not null
-        && ((command.Room is { } room && IsUnresolved(room)) || (command.Name == "do" && WhomOf(command).Length > 0) || HasUsers(command) || HasAuthor(command));
+        && ((command.Room is { } room && IsUnresolved(room)) || (command.Name == "do" && WhomOf(command).Length > 0)
+            || HasUsers(command) || HasAuthor(command) || ErasedRecipientOf(command) is not null);
 
     /// <summary>The command with ids in place of names.</summary>
     public async Task<Result<ClientFrame.Command>> ResolveAsync(Caller caller, ClientFrame.Command command)
@@ -52,14 +62,19 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         if (!NeedsDirectory(command)) return Result.Of(command);
         // A conversation with a user who was deleted since can still be read.
         if (command.Room is { } room && !await LearnAsync(caller, room).ConfigureAwait(false)
-            && (command.Name is "say" or "attach" || !await TalksToAsync(RoomKey.NameOf(room)).ConfigureAwait(false)))
+            && (Writes(command) || !await TalksToAsync(RoomKey.NameOf(room)).ConfigureAwait(false)))
             return UserLookup.Unknown(RoomKey.NameOf(room));
+        if (ErasedRecipientOf(command) is { } erased
+            && (await directory!.ResolveAsync(caller, [erased]).ConfigureAwait(false)).GetValueOrDefault(erased) != erased)
+            return UserLookup.Unknown(RoomKey.NameOf(command.Room!));
         if (HasAuthor(command) && (await directory!.ResolveAsync(caller, [command.Fields.Author]).ConfigureAwait(false)).Values.FirstOrDefault() is { } author)
             return Result.Of(command with { Fields = command.Fields with { Author = author } });
         return HasUsers(command) ? Result.Of(await WithUsersAsync(caller, command).ConfigureAwait(false))
             : command.Name == "do" && ChatNames.IsUser(WhomOf(command)) ? await WithWhomAsync(caller, command).ConfigureAwait(false)
             : Result.Of(command);
     }
+
+    private static bool Writes(ClientFrame.Command command) => command.Name is "say" or "attach";
 
     private static string WhomOf(ClientFrame.Command command) => command.Conference?.Whom ?? command.Fields.Whom;
 
@@ -68,6 +83,10 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
 
     private static bool HasUsers(ClientFrame.Command command) =>
         command is { Name: "presence" or "watch" or "users", Users.Length: > 0 and <= GatewayLimits.WatchedMax };
+
+    private string? ErasedRecipientOf(ClientFrame.Command command) =>
+        !_erased.IsEmpty && Writes(command) && command.Room is { } room && RoomKey.KindOf(room) == RoomKind.Direct
+        && _partners.TryGetValue(RoomKey.NameOf(room), out var id) && _erased.Contains(id) ? id : null;
 
     private async Task<bool> TalksToAsync(string id) =>
         (await host.StandingAsync(RoomKey.Direct(user, id), user).ConfigureAwait(false)).JoinedSeq > 0;

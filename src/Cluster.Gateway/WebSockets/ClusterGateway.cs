@@ -50,7 +50,11 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         Options = options.Value;
         AccessTokens = new AccessTokens(services, Options);
         DisplayNames = new DisplayNameWriter(host, _time);
-        host.UserErased += DisplayNames.Forget;
+        host.UserErased += user =>
+        {
+            DisplayNames.Forget(user);
+            foreach (var (session, _) in _sessions) session.Names.Erased(user);
+        };
         Dispatcher = new CommandDispatcher(host)
         {
             Media = media,

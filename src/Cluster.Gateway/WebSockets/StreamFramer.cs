@@ -63,7 +63,7 @@ internal sealed class StreamFramer(GatewaySession session)
         if (Frame.Length <= SharedFrameBytes && cursor.Relay is { HasSeveral: true } relay && cursor.After == _items[^1].Seq
             && _items.TrueForAll(item => item.Event is SaidEvent))
         {
-            relay.Frame = new RoomFrame(cursor.Room, after, cursor.After, Frame.Bytes.ToArray());
+            relay.Share(new RoomFrame(cursor.Room, after, cursor.After, Frame.Bytes.ToArray()), _items);
         }
     }
 

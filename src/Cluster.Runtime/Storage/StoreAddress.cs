@@ -34,7 +34,7 @@ internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, st
             SqliteDurability.Apply((SqliteConnection)db.Connection);
             await db.RunAsync($"PRAGMA busy_timeout = {(kind.StatementSeconds > 0 ? 1_000 : 5_000)}").ConfigureAwait(false);
             // What users had stored must not stay in the file's free space.
-            if (kind == SessionKind.Writer) await db.RunAsync("PRAGMA secure_delete = ON").ConfigureAwait(false);
+            await db.RunAsync("PRAGMA secure_delete = ON").ConfigureAwait(false);
             return db;
         }
         catch

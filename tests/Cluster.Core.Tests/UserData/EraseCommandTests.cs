@@ -65,6 +65,17 @@ public sealed class EraseCommandTests
         if (room == Direct) Assert.Equal(1, memory.Standing("bob").ReadsFrom);
     }
 
+    [Fact]
+    public void A_message_that_overtakes_a_late_completion_stays_readable()
+    {
+        var memory = After(Direct, "join bob; say bob").Memory;
+
+        memory.Take(new SayCommand("bob", "new"), new CommandId(new ClientId(8), 1), IRoomHost.Unordered, 0);
+        memory.Take(new EraseCommand("eve") { UpTo = 2 }, new CommandId(new ClientId(8), 2), IRoomHost.Unordered, 0);
+
+        Assert.True(RoomAccess.Of(memory.Standing("eve")) is { IsMember: true, From: 3 });
+    }
+
     /// <summary>Each command crosses the wire, and meets a room that was restored from its snapshot.</summary>
     private static (RoomMemory Memory, RoomTurn Last) After(string room, string commands)
     {

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Text.Json.Nodes;
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
@@ -9,6 +10,7 @@ using ActorCluster.Presence;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
+using ActorCluster.UserData;
 using ActorCluster.Users;
 using Xunit.Abstractions;
 
@@ -53,6 +55,7 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         Assert.Equal(stored.Where(entry => entry.Seq > said.Seq), await HeardAsync(rooms, after: said.Seq, last: stored[^1].Seq));
         Assert.Contains(stored, entry => entry is { Act: RoomAct.Topic, User: "", Text: "" });
         Assert.Null((await nodes[1].Get<IPresence>().OfAsync(["eve"])).Single().LastSeen);
+        await AssertANewcomerIsToldAsync(nodes[0], nodes[1]);
     }
 
     [Fact]
@@ -149,6 +152,25 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         await AssertUnknownAsync(node);
         Assert.True((await data.EraseAsync("eve")).IsDone);
         Assert.Equal(["a new salary", "your salary"], await FoundAsync(rooms, "bob"));
+    }
+
+    /// <summary>The newcomer serves, but was still starting at the eraser's last heartbeat.</summary>
+    private static async Task AssertANewcomerIsToldAsync(TestNode eraser, TestNode newcomer)
+    {
+        var state = eraser.Node;
+        await using var line = new StoreLine(state.Store);
+        string? told = null;
+        newcomer.Get<IChatHost>().UserErased += user => told = user;
+        await SetStateAsync("Starting");
+        while (state.Roster.In.Count() > 1) await state.Life!.LookAsync();
+        await SetStateAsync("In");
+
+        await new NodeCaches(state, state.System!).DropAsync("max", CancellationToken.None);
+
+        Assert.Equal("max", told);
+
+        Task SetStateAsync(string now) => line.TransactAsync(
+            db => db.RunAsync("UPDATE ac_life SET state = @now WHERE name = @name", ("now", now), ("name", newcomer.Name)));
     }
 
     private static async Task AssertUnknownAsync(TestNode node)

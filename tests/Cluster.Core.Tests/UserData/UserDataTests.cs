@@ -5,6 +5,7 @@ using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
+using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Presence;
 using ActorCluster.Search;
@@ -108,6 +109,20 @@ public sealed class UserDataTests(ITestOutputHelper output)
         Assert.Empty(await TablesWithHerTextsAsync(node.Node.Store));
     }
 
+    [Fact]
+    public async Task A_deleted_row_does_not_stay_in_the_free_space_of_an_SQLite_file()
+    {
+        await using var net = Net();
+        await using (var db = await StoreLocation.Of(new StoreOptions { Sqlite = net.Store }).OpenAsync(SessionKind.Prompt))
+        {
+            await db.RunAsync("CREATE TABLE profile(name TEXT); INSERT INTO profile VALUES('Bob Stays'), ('Eve Secret Name')");
+            await db.RunAsync("DELETE FROM profile WHERE rowid = 2");
+        }
+
+        var file = await File.ReadAllTextAsync(net.Store, Encoding.Latin1);
+        Assert.Equal((true, false), (file.Contains("Bob Stays"), file.Contains("Secret Name")));
+    }
+
     private TestNet Net() => new(output)
     {
         With = akka => CoreFeatures.Of(akka.WithConferences()).Get<SearchFeature>().Search.Sizes = new() { Small = 4, RebuildAfter = TimeSpan.FromHours(1) },
@@ -137,6 +152,9 @@ public sealed class UserDataTests(ITestOutputHelper output)
         await conferences.JoinAsync("board", "eve");
         await conferences.SayAsync("board", "eve", "secret in a meeting");
         await conferences.DoAsync("board", "eve", ConferenceAct.End);
+        await using var line = new StoreLine(node.Node.Store);
+        var stuck = new StuckEvent(1, Guid.NewGuid(), "lobby", 3, DateTimeOffset.UtcNow, 1, "Cannot parse '=secret()'.");
+        await line.TransactAsync(db => new StuckTable(line.Store).SaveAsync(db, "hook", [], [stuck]));
     }
 
     private static async Task<bool> IsListedAsync(TestNode node, IndexTables index)

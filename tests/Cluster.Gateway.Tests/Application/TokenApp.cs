@@ -138,6 +138,9 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
         await app.StartAsync();
     }
 
+    /// <summary>Users whom the directory no longer knows.</summary>
+    public static ConcurrentDictionary<string, bool> DeletedAccounts { get; } = new();
+
     private sealed class OwnHub : Hub
     {
         public override Task OnConnectedAsync() => Context.UserIdentifier == "Unwanted" ? throw new HubException("Go away.") : Task.CompletedTask;
@@ -149,6 +152,7 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
         {
             "outage" => throw new InvalidOperationException("The directory is down."),
             "nobody" or "Deleted" => new((string?)null),
+            _ when DeletedAccounts.ContainsKey(name) => new((string?)null),
             _ => new(char.ToUpperInvariant(name[0]) + name[1..]),
         };
 

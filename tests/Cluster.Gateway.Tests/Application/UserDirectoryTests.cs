@@ -89,6 +89,24 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_open_conversation_takes_no_message_once_its_partner_is_erased_and_deleted()
+    {
+        await using var wilma = await app.BrowserAsync(app.Token("Wilma"), node: 1);
+        await wilma.AskAsync(1, """ "cmd":"join","direct":"xaver" """);
+        await wilma.AskAsync(2, """ "cmd":"say","direct":"xaver","text":"my own" """);
+
+        await app.Get<IUserData>().EraseAsync("Xaver", TestContext.Current.CancellationToken);
+        TokenApp.DeletedAccounts["Xaver"] = true;
+        var toNobody = await wilma.AskAsync(3, """ "cmd":"say","direct":"xaver","text":"for the former owner" """);
+        var history = await wilma.AskAsync(4, """ "cmd":"history","direct":"xaver","after":0,"limit":9 """);
+        TokenApp.DeletedAccounts.TryRemove("Xaver", out _);
+        var toNextOwner = await wilma.AskAsync(5, """ "cmd":"say","direct":"xaver","text":"welcome" """);
+
+        Assert.Equal(("UnknownUser", "ok"), ((string?)toNobody["code"], (string?)toNextOwner["op"]));
+        Assert.Contains("my own", history.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_user_who_signs_in_again_after_an_erasure_has_a_display_name_again()
     {
         var token = app.Token("Ulla", null, new Claim("name", "Ulla Berg"));

@@ -128,7 +128,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
         remove => cluster.Lists.Changed -= value;
     }
 
-    public event Action<string>? UserErased { add { } remove { } }
+    public event Action<string>? UserErased;
+
+    public void Erased(string user) => UserErased?.Invoke(user);
 
     public event Action? WentBack
     {

@@ -91,6 +91,53 @@ public sealed class RoomRelayTests : IDisposable
         Assert.NotSame(first.Relay, new Follower(_relays).Relay);
     }
 
+    [Fact]
+    public async Task A_notification_that_arrives_after_the_erasure_of_its_author_is_not_kept()
+    {
+        var follower = new Follower(_relays);
+        await SayAsync();
+        _host.Erased("eve");
+
+        ((IRoomListener)follower.Relay).News([new(2, new SaidEvent("eve", "secret"), 0), new(3, new SaidEvent("ada", "hi"), 0)]);
+
+        Assert.False(follower.Relay.TryRead(1, [], 10, out _));
+        Assert.True(follower.Relay.TryRead(2, [], 10, out _));
+    }
+
+    [Fact]
+    public async Task A_read_of_the_journal_that_ends_after_an_erasure_is_not_kept()
+    {
+        var follower = new Follower(_relays);
+        await SayAsync();
+        Room.IsMute = true;
+        await SayAsync();
+        _host.Cluster.AreReadsHeldUp = true;
+        ((IRoomListener)follower.Relay).Following(head: 2, members: 1);
+
+        _host.Erased("ada");
+        _host.Cluster.AreReadsHeldUp = false;
+
+        await Eventually.IsAsync("the gap is read", () => follower.Relay.Newest == 2, () => $"{follower.Relay.Newest}");
+        Assert.False(follower.Relay.TryRead(1, [], 10, out _));
+    }
+
+    [Fact]
+    public async Task A_slow_reader_does_not_get_what_was_erased_while_it_waited()
+    {
+        using var reader = new RoomReader();
+        var relay = _relays.Follow("r", reader);
+        await SayAsync();
+        await SayAsync();
+        await using var items = reader.ReadAsync(relay, after: 0, TestContext.Current.CancellationToken).GetAsyncEnumerator();
+        await items.MoveNextAsync();
+
+        await Room.Execute(new DeleteCommand("ada", 2), new CommandId(Client, ++_said), IRoomHost.Unordered);
+        _host.Erased("ada");
+        await items.MoveNextAsync();
+
+        Assert.True(items.Current is { Seq: 2, Event: SaidEvent { IsDeleted: true } });
+    }
+
     private Task SayAsync() => Room.Execute(_said++ == 0 ? new JoinCommand("ada") : new SayCommand("ada", "hi"), new CommandId(Client, _said), IRoomHost.Unordered);
 
     private sealed class Follower : IRoomFollower
