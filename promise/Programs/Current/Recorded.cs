@@ -24,6 +24,7 @@ internal static class Recorded
         foreach (var (path, value) in File.Exists(file) ? Read(file).SelectMany(reason => reason.Value!.AsObject()) : [])
         {
             var steps = path.Split('/')[1..];
+            if (!answers.ContainsKey(steps[0])) continue; // These answers do not include that part.
             var parent = steps[..^1].Aggregate<string, JsonNode>(answers, (node, step) => node is JsonArray ? node[int.Parse(step, System.Globalization.CultureInfo.InvariantCulture)]! : node[step]!);
             parent[steps[^1]] = value?.DeepClone();
         }
