@@ -27,20 +27,27 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<bool> StepAsync(CancellationToken stop)
     {
+        // Only the ends of the range are looked up. Temporary rows are no ends, because SQLite reuses their positions.
+        var table = _store.Table(JournalSchema.Journal);
+        var isLasting = $"{_store.Sql.Position}(persistence_id, '{RoomJournal.ProbePrefix}') <> 1";
+        var last = $"""
+            SELECT ordering FROM {table}
+            WHERE ordering >= s.first_row AND ordering < s.first_row + {_positions} AND {isLasting}
+            ORDER BY ordering DESC LIMIT 1
+            """;
         var statement = new StoreStatement(
             $"""
-            SELECT s.position, s.token, j.ordering, j.created, count(*) OVER ()
-            FROM {_tables.State} s CROSS JOIN (
-                SELECT ordering, created FROM {_store.Table(JournalSchema.Journal)}
-                WHERE ordering > (SELECT position FROM {_tables.State})
-                    AND {_store.Sql.Position}(persistence_id, '{RoomJournal.ProbePrefix}') <> 1
-                ORDER BY ordering LIMIT {_positions}) j
-            ORDER BY j.ordering DESC LIMIT 1
+            SELECT s.position, s.token, j.ordering, j.created, s.first_row, (SELECT max(ordering) FROM {table})
+            FROM (
+                SELECT position, token,
+                    (SELECT ordering FROM {table} WHERE ordering > t.position AND {isLasting} ORDER BY ordering LIMIT 1) AS first_row
+                FROM {_tables.State} t LIMIT 1) s
+            {_store.Sql.LookUp(table, "j", $"j.ordering = ({last})")}
             """);
         var next = await _reader.ReadAsync(
             statement,
-            row => (After: row.GetInt64(0), Token: row.GetInt64(1),
-                Last: (Position: row.GetInt64(2), Created: row.GetInt64(3)), Rows: row.GetInt64(4)))
+            row => (After: row.GetInt64(0), Token: row.GetInt64(1), Last: (Position: row.GetInt64(2), Created: row.GetInt64(3)),
+                First: row.GetInt64(4), Newest: row.GetInt64(5)))
             .ConfigureAwait(false);
         if (next is not [var range]) return false;
 
@@ -48,10 +55,11 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
         var source = new MentionSource(_store, _reader, journal.OldestTicks);
         var (messages, changed) = await source.ChangesAsync(range.After, range.Last.Position).ConfigureAwait(false);
         var found = await journal.Mentions.Resolver.ResolveAsync(messages).ConfigureAwait(false);
-        var isFull = range.Rows == _positions;
+        var isFull = range.Newest >= range.First + _positions;
 
         // The size of the steps follows the density of mentions.
-        _positions = (int)Math.Clamp(range.Rows * MentionsPerCommit / 2 / Math.Max(1, found.Count), 1, PositionsPerStep);
+        var covered = range.Last.Position - range.First + 1;
+        _positions = (int)Math.Clamp(covered * MentionsPerCommit / 2 / Math.Max(1, found.Count), 1, PositionsPerStep);
         if (found.Count > MentionsPerCommit) return true;
 
         await WriteAsync([.. _tables.Advance(range.Token, range.Last, changed, found)], found.Count, stop).ConfigureAwait(false);
