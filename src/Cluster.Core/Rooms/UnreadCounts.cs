@@ -12,16 +12,23 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
     private const int EventsPerRoomMin = 200;
     private const int EventsMax = 5_000;
 
+    /// <summary>How many of its newest events each of the first rooms gets. Long rooms share what short ones leave.</summary>
+    /// <param name="lengths">The events in question of each room, the most active room first.</param>
+    public static List<long> WindowOf(IReadOnlyList<long> lengths)
+    {
+        var byIsLong = lengths.ToLookup(length => length > EventsPerRoomMin);
+        var perRoom = Math.Max(EventsPerRoomMin, (EventsMax - byIsLong[false].Sum()) / Math.Max(1, byIsLong[true].Count()));
+        var events = 0L;
+        return [.. lengths.Select(length => Math.Min(length, perRoom)).TakeWhile(length => (events += length) <= EventsMax)];
+    }
+
     /// <summary>The same rooms with their counts.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<List<OwnRoom>> WithCountsAsync(string user, List<OwnRoom> rooms)
     {
         var unread = rooms.FindAll(room => room.Unread > 0);
-        var spans = unread.Select(room => room.Head - room.Read).ToLookup(span => span > EventsPerRoomMin);
-        var perRoom = Math.Max(EventsPerRoomMin, (EventsMax - spans[false].Sum()) / Math.Max(1, spans[true].Count())); // Long ones share the rest.
-        var events = 0L;
-        var read = unread.Select(room => room with { Read = Math.Max(room.Read, room.Head - perRoom) })
-            .TakeWhile(room => (events += room.Head - room.Read) <= EventsMax).ToList();
+        var window = WindowOf(unread.ConvertAll(room => room.Head - room.Read));
+        var read = unread.Zip(window, (room, events) => room with { Read = room.Head - events }).ToList();
         if (read.Count == 0) return rooms;
 
         var ignored = (await MessagesAsync(read).ConfigureAwait(false))

@@ -109,9 +109,20 @@ public abstract class MentionTests(MentionTests.Node node)
         foreach (var numbers in Enumerable.Range(0, 5_400).Chunk(200))
             await Task.WhenAll(numbers.Select(number => SayAsync("busy", "gus", number < 2_500 ? "@hal" : "chatter")));
 
+        using var upgraded = new RoomJournal(node.Store.Address, clock: new FakeTimeProvider(DateTimeOffset.UtcNow));
+        upgraded.Mentions.Unresolved.EventsMax = 150;
+
         Assert.Equal([("busy", 2_500), ("quiet", 1)], await CountsAsync("hal"));
+        Assert.Equal([2_500, 1], await CountsInSlicesAsync());
+        upgraded.Mentions.Unresolved.TimeLimit = TimeSpan.Zero;
+        Assert.Equal([2_099, 1], await CountsInSlicesAsync()); // Those among the newest 5,000 events, as 0.2.1 counts.
+        Assert.True((await upgraded.Mentions.ListAsync("hal", await upgraded.Lists.ReadableAsync("hal"), long.MaxValue, 1)).IsPartial);
         await ResolveAsync();
         Assert.Equal([("busy", 2_500), ("quiet", 1)], await CountsAsync("hal"));
+        Assert.Equal([2_500, 1], await CountsInSlicesAsync());
+
+        async Task<IEnumerable<int>> CountsInSlicesAsync() =>
+            (await upgraded.Mentions.WithCountsAsync("hal", await upgraded.Lists.OfAsync("hal"))).Select(room => room.Mentions);
     }
 
     [Fact]
@@ -136,22 +147,20 @@ public abstract class MentionTests(MentionTests.Node node)
     }
 
     [Fact]
-    public async Task A_long_backlog_keeps_small_rooms_whole_and_says_that_it_is_partial()
+    public async Task A_long_backlog_is_listed_whole_with_its_edits_and_deletions()
     {
-        await JoinAsync("small", "kim", "lou");
         await JoinAsync("long", "kim", "lou");
-        await SayAsync("small", "kim", "@lou");
+        var (edited, deleted) = (await SayAsync("long", "kim", "@lou"), await SayAsync("long", "kim", "@lou"));
+        await ResolveAsync();
+        await _rooms.EditAsync("long", "kim", edited, "@lou again");
+        await _rooms.DeleteAsync("long", "kim", deleted);
         await Task.WhenAll(Enumerable.Range(0, 30).Select(_ => SayAsync("long", "kim", "@lou")));
         using var journal = new RoomJournal(node.Store.Address);
         journal.Mentions.Unresolved.EventsMax = 10;
-        var readable = await journal.Lists.ReadableAsync("lou");
 
-        var page = await journal.Mentions.ListAsync("lou", readable, long.MaxValue, 100);
-        await ResolveAsync();
-        var complete = await journal.Mentions.ListAsync("lou", readable, long.MaxValue, 100);
+        var page = await journal.Mentions.ListAsync("lou", await journal.Lists.ReadableAsync("lou"), long.MaxValue, 100);
 
-        Assert.Equal((true, 8, "room/small"), (page.IsPartial, page.Messages.Count, page.Messages[^1].Id));
-        Assert.Equal((false, 31), (complete.IsPartial, complete.Messages.Count));
+        Assert.Equal((false, 31, edited), (page.IsPartial, page.Messages.Count, page.Messages[^1].Item.Seq));
     }
 
     [Fact]

@@ -11,6 +11,12 @@ namespace ActorCluster.Rooms;
 /// <param name="Changed">The positions of the messages that were edited or deleted there.</param>
 internal sealed record MentionChanges(List<JournalMessage> Messages, List<long> Changed);
 
+/// <summary>A room's events after one sequence number, up to another.</summary>
+internal readonly record struct EventSpan(string Id, long After, long Last = long.MaxValue)
+{
+    public long Length => Last - After;
+}
+
 /// <summary>Reads the journal for mentions. Thread-safe. Calls throw <see cref="DbException"/> if the database fails.</summary>
 internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func<long> oldest)
 {
@@ -19,6 +25,8 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
 
     /// <summary>The condition that the row <c>j</c> has not expired, which takes <see cref="Oldest"/>.</summary>
     public const string IsKept = "NOT j.deleted AND j.created >= @oldest";
+
+    private const string IsInSpan = "persistence_id = w.id AND sequence_number > w.after_seq AND sequence_number <= w.last_seq";
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
@@ -35,19 +43,32 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
 
     /// <summary>Of what some rooms have after a position.</summary>
     /// <param name="position">Rows up to it are passed over.</param>
-    /// <param name="rooms">So are each room's events up to a sequence number.</param>
+    /// <param name="spans">The events to read.</param>
     /// <param name="matters">Chooses the messages by their text.</param>
-    public Task<MentionChanges> ChangesAsync(long position, IEnumerable<(string Id, long After)> rooms, Func<string, bool> matters)
+    public Task<MentionChanges> ChangesAsync(long position, IEnumerable<EventSpan> spans, Func<string, bool> matters)
     {
-        // Backwards from the room's head, which is near. The sum keeps the database from using the index of positions.
+        // Backwards from the span's end, which is near. The sum keeps the database from using the index of positions.
         var start = $"""
             coalesce((
                 SELECT sequence_number FROM {_journal}
-                WHERE persistence_id = w.id AND sequence_number > w.after_seq AND ordering + 0 <= @position
+                WHERE {IsInSpan} AND ordering + 0 <= @position
                 ORDER BY sequence_number DESC LIMIT 1), w.after_seq)
             """;
-        var rows = store.Sql.LookUp(_journal, "j", $"j.persistence_id = w.id AND j.sequence_number > {start}");
-        return ChangesAsync($"{Wanted} {rows} WHERE TRUE", [("position", position), WantedOf(rooms)], matters);
+        var rows = store.Sql.LookUp(
+            _journal, "j", $"j.persistence_id = w.id AND j.sequence_number > {start} AND j.sequence_number <= w.last_seq");
+        return ChangesAsync($"{Spans} {rows} WHERE TRUE", [("position", position), SpansOf(spans)], matters);
+    }
+
+    /// <summary>Those spans that have an event after a position, in the same order. Each ends with its newest event.</summary>
+    public async Task<List<EventSpan>> ReachingPastAsync(long position, List<EventSpan> spans)
+    {
+        if (spans.Count == 0) return [];
+        var newest = $"(SELECT sequence_number FROM {_journal} WHERE {IsInSpan} ORDER BY sequence_number DESC LIMIT 1)";
+        var rows = store.Sql.LookUp(_journal, "j", $"j.persistence_id = w.id AND j.sequence_number = {newest}");
+        var statement = new StoreStatement(
+            $"SELECT w.id, j.sequence_number FROM {Spans} {rows} WHERE j.ordering + 0 > @position", ("position", position), SpansOf(spans));
+        var ends = (await reader.ReadAsync(statement, row => (row.GetString(0), row.GetInt64(1))).ConfigureAwait(false)).ToDictionary();
+        return [.. spans.Where(span => ends.ContainsKey(span.Id)).Select(span => span with { Last = ends[span.Id] })];
     }
 
     /// <summary>The table <c>w(id, after_seq)</c>, which takes <see cref="WantedOf"/>.</summary>
@@ -65,6 +86,16 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
         var statement = new StoreStatement($"SELECT {Columns} FROM {Wanted} {rows} WHERE {IsKept}", WantedOf(messages), Oldest);
         return [.. (await reader.ReadAsync(statement, MessageOf).ConfigureAwait(false)).OfType<JournalMessage>()];
     }
+
+    /// <summary>The table <c>w(id, after_seq, last_seq)</c>, which takes <see cref="SpansOf"/>.</summary>
+    private string Spans =>
+        $"""
+        (SELECT value->>0 AS id, CAST(value->>1 AS BIGINT) AS after_seq, CAST(value->>2 AS BIGINT) AS last_seq
+            FROM {store.Sql.JsonElements("spans")}) w
+        """;
+
+    private static (string, object) SpansOf(IEnumerable<EventSpan> spans) =>
+        ("spans", MentionTables.Json(spans.Select(span => new JsonArray(span.Id, span.After, span.Last))));
 
     private async Task<MentionChanges> ChangesAsync(string fromWhere, (string, object)[] values, Func<string, bool> matters)
     {

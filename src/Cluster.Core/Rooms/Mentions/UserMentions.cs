@@ -30,7 +30,7 @@ internal sealed class UserMentions
         _blocks = store.Table(RoomSchema.Blocks);
         Tables = new MentionTables(store);
         Resolver = new MentionResolver(store, _reader, time);
-        Unresolved = new UnresolvedMentions(store, _reader, _source, Resolver, new DisplayNames(store, _reader));
+        Unresolved = new UnresolvedMentions(store, _reader, _source, Resolver, new DisplayNames(store, _reader), time);
     }
 
     public MentionTables Tables { get; }
@@ -49,14 +49,15 @@ internal sealed class UserMentions
     public async Task<List<OwnRoom>> WithCountsAsync(string user, List<OwnRoom> rooms)
     {
         var unread = rooms.Where(room => room.Unread > 0 && RoomAccess.Of(room).IsMember)
-            .ToDictionary(room => RoomJournal.IdOf(room.Room), room => Math.Max(room.Read, RoomAccess.Of(room).From - 1));
+            .Select(room => new EventSpan(RoomJournal.IdOf(room.Room), Math.Max(room.Read, RoomAccess.Of(room).From - 1)))
+            .ToList();
         if (unread.Count == 0) return rooms;
 
         var tail = await TailAsync(user, unread).ConfigureAwait(false);
         var mentions = _store.Sql.LookUp(Tables.Mentions, "m", "m.user_name = @user AND m.room = w.id AND m.seq > w.after_seq");
         var stored = await _reader.ReadAsync(
             new($"SELECT w.id, count(*) FROM {_source.Wanted} {mentions} {WithMessage} WHERE {tail.IsCurrent} AND {IsShown} GROUP BY w.id",
-                ("user", user), MentionSource.WantedOf(unread.Select(room => (room.Key, room.Value))), _source.Oldest),
+                ("user", user), MentionSource.WantedOf(unread.Select(room => (room.Id, room.After))), _source.Oldest),
             row => KeyValuePair.Create(row.GetString(0), (int)row.GetInt64(1))).ConfigureAwait(false);
         var counts = stored.Concat(tail.Found.CountBy(message => message.Id))
             .ToLookup(count => RoomJournal.RoomOf(count.Key), count => count.Value);
@@ -72,7 +73,7 @@ internal sealed class UserMentions
     /// <param name="limit">The size of the page.</param>
     public async Task<MentionPage> ListAsync(string user, IReadOnlyDictionary<string, long> readable, long before, int limit)
     {
-        var tail = await TailAsync(user, readable.ToDictionary(room => room.Key, room => room.Value - 1)).ConfigureAwait(false);
+        var tail = await TailAsync(user, [.. readable.Select(room => new EventSpan(room.Key, room.Value - 1))]).ConfigureAwait(false);
 
         // The concatenation keeps the database from reading whole rooms and sorting them.
         var stored = await _reader.ReadAsync(
@@ -139,7 +140,7 @@ internal sealed class UserMentions
         $"NOT EXISTS (SELECT 1 FROM {_blocks} b WHERE b.user_name = {user} AND b.blocked = {author})";
 
     /// <summary>Without the mentions by blocked users.</summary>
-    private async Task<MentionTail> TailAsync(string user, Dictionary<string, long> rooms)
+    private async Task<MentionTail> TailAsync(string user, List<EventSpan> rooms)
     {
         var tail = await Unresolved.OfAsync(user, rooms).ConfigureAwait(false);
         if (tail.Found.Count == 0) return tail;
