@@ -189,6 +189,15 @@ const cases = {
     const [{ system, type, data }] = (await answered(client.history('shop', 0, 1), { items: [item] })).items;
     assert.deepEqual([system, type, data], [true, 'order', false]);
   },
+
+  async 'mentions name no room, and come as a page of a search'() {
+    const { client, socket } = await start({}, {});
+    const asked = client.mentions({ before: 90, limit: 5 });
+    assert.deepEqual(socket.sent.at(-1), { op: 'cmd', id: 1, cmd: 'mentions', limit: 5, before: 90 });
+    socket.answer({ found: [{ room: 'shop', item: { seq: 7, kind: 'message', user: 'ann', text: '@bob' } }], before: 41, partial: true });
+    const { found, before, partial } = await asked;
+    assert.deepEqual([found.map(({ room, item }) => [room, item.seq, item.text]), before, partial], [[['shop', 7, '@bob']], 41, true]);
+  },
 };
 
 await runCases(cases, play => {

@@ -1,4 +1,5 @@
 using ActorCluster.Backups;
+using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Cli;
@@ -25,6 +26,10 @@ public sealed class BackupTests(ITestOutputHelper output)
             INSERT INTO ac_controller VALUES('report', 'ann', 1, 7, 0, '', '')
             """);
         var leftOut = new List<string>();
+        var conversation = RoomName.Direct("mia", "noa");
+        await node.Rooms.SayAsync(conversation, "mia", "@noa before");
+        var source = new TestStore(node.Node.Store);
+        await TestCluster.UntilAsync("it is stored", () => (long)source.Execute("SELECT count(*) FROM ac_mention")!, rows => rows == 1);
 
         foreach (var next in new[] { $"sqlite:{net.Folder}/new place/cluster.db", $"postgres:{server.ConnectionString}", $"postgres:{server.ConnectionString};Database=second" })
         {
@@ -38,6 +43,8 @@ public sealed class BackupTests(ITestOutputHelper output)
 
             await (node = net.Start("ann", store.Split(':', 2)[1])).ServesWithAsync();
             await net.SayInRoomsAsync(node);
+            await node.Rooms.SayAsync(conversation, "mia", "@noa after");
+            Assert.Equal(1 + leftOut.Count, Assert.Single(await node.Rooms.RoomsOfAsync("noa")).Mentions);
             await node.ShowsAsync("audit", "what", "restore of");
         }
 

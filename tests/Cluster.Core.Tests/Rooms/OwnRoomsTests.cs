@@ -61,6 +61,39 @@ public abstract class OwnRoomsTests : IDisposable
     }
 
     [Fact]
+    public async Task A_conversation_that_both_users_hid_keeps_its_history_and_a_message_shows_it_to_both()
+    {
+        await using var node = await RoomNode.StartAsync(_store.Address);
+        var (rooms, direct) = (node.Client, RoomName.Direct("ann", "bob"));
+        await rooms.SayAsync(direct, "ann", "before");
+        foreach (var user in (string[])["ann", "bob"]) await rooms.LeaveAsync(direct, user);
+        Assert.Empty((await rooms.RoomsOfAsync("ann")).Concat(await rooms.RoomsOfAsync("bob")));
+
+        await rooms.SayAsync(direct, "ann", "after");
+
+        Assert.Equal(0, Assert.Single(await rooms.RoomsOfAsync("ann")).Unread);
+        Assert.Equal(2, Assert.Single(await rooms.RoomsOfAsync("bob")).Unread);
+        Assert.Equal(["before", "after"], (await rooms.HistoryAsync(direct)).Skip(1).Select(entry => entry.Text));
+    }
+
+    [Fact]
+    public async Task A_blocked_user_raises_no_count_by_reactions_or_edits_in_a_shared_room()
+    {
+        await using var node = await RoomNode.StartAsync(_store.Address);
+        var rooms = node.Client;
+        foreach (var user in (string[])["vic", "tro"]) await rooms.JoinAsync("raku", user);
+        var (own, other) = (await rooms.SayAsync("raku", "vic", "mine"), await rooms.SayAsync("raku", "tro", "harmless"));
+        await rooms.ReadUpToAsync("raku", "vic", other.Seq);
+        await rooms.BlockAsync("vic", "tro");
+
+        await rooms.ReactAsync("raku", "tro", own.Seq, "👎");
+        await rooms.EditAsync("raku", "tro", other.Seq, "@vic rude");
+
+        Assert.Equal([(0, 0)], (await rooms.RoomsOfAsync("vic")).Select(room => (room.Unread, room.Mentions)));
+        Assert.Empty((await rooms.MentionsOfAsync("vic")).Messages);
+    }
+
+    [Fact]
     public async Task Invitations_by_a_blocked_user_are_not_listed_even_if_they_are_old()
     {
         await using var node = await RoomNode.StartAsync(_store.Address);
