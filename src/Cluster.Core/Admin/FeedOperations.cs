@@ -19,8 +19,13 @@ internal sealed class FeedOperations(NodeState node)
     public async Task<JsonObject> ViewAsync(StoreSession db, int most) => new()
     {
         ["handlers"] = Shown.Table(
-            await _table.HandlersAsync(db).ConfigureAwait(false),
-            handler => new() { ["handler"] = handler.Name, ["since"] = Shown.Time(handler.Since) }),
+            await HandlerState.ReadAllAsync(db, node.Store).ConfigureAwait(false),
+            handler => new()
+            {
+                ["handler"] = handler.Name,
+                ["node"] = HolderOf(handler)?.Name ?? "",
+                ["since"] = Shown.Time(handler.Since),
+            }),
         ["stuck"] = Shown.Table(await _table.OldestAsync(db, most).ConfigureAwait(false), stuck => new()
         {
             ["handler"] = stuck.Handler,
@@ -47,12 +52,26 @@ internal sealed class FeedOperations(NodeState node)
         return ($"{request} event {id} of feed handler {handler}", () => RequestAsync(request, handler, id));
     }
 
+    private Life? HolderOf(HandlerState handler) => node.Roster.In.FirstOrDefault(life => life.Id == handler.Life);
+
+    /// <summary>Null if the handler runs on a node that takes requests.</summary>
+    /// <exception cref="ArgumentException">There is no such handler.</exception>
+    private async Task<string?> WhyUnreachableAsync(string name)
+    {
+        var known = await node.AdminLine.ReadAsync(db => HandlerState.ReadAllAsync(db, node.Store)).ConfigureAwait(false);
+        var handler = known.Find(one => one.Name == name) ?? throw new ArgumentException(
+            $"There is no feed handler '{name}'; there are {string.Join(", ", known.Select(one => one.Name).DefaultIfEmpty("none"))}.");
+        if (HolderOf(handler) is not { } holder) return $"Feed handler {name} runs on no node at the moment.";
+        return holder.Has(FeedFeature.Capability)
+            ? null
+            : $"Feed handler {name} runs on {holder.Name}, which has 0.2.1 and cannot retry or skip. Update that node, or run: "
+                + $"actorcluster switch {FeedFeature.ControllerPrefix}{name} --to NODE";
+    }
+
     private async Task<Outcome> RequestAsync(string request, string handler, Guid id)
     {
         var line = node.AdminLine;
-        var known = (await line.ReadAsync(_table.HandlersAsync).ConfigureAwait(false)).ConvertAll(one => one.Name);
-        if (!known.Contains(handler))
-            throw new ArgumentException($"There is no feed handler '{handler}'; there are {string.Join(", ", known.DefaultIfEmpty("none"))}.");
+        if (await WhyUnreachableAsync(handler).ConfigureAwait(false) is { } why) return new(false, why);
         if (await line.ReadAsync(db => _table.FindAsync(db, handler, id)).ConfigureAwait(false) is not { } stuck)
             return new(false, $"Event {id} is not among the stuck events of {handler}.");
 
@@ -65,7 +84,7 @@ internal sealed class FeedOperations(NodeState node)
         while ((answer = await line.ReadAsync(db => _table.RequestOfAsync(db, handler, id)).ConfigureAwait(false)) == request)
         {
             if (Stopwatch.GetElapsedTime(began) > s_answersWithin && await SetAsync(request, StuckRequest.None).ConfigureAwait(false))
-                return new(false, $"The request is withdrawn, as {handler} does not answer: it runs on no node, or on one with 0.2.1.");
+                return new(false, $"The request is withdrawn, as the node that runs {handler} does not answer. Try again.");
             await Task.Delay(s_lookEvery).ConfigureAwait(false);
         }
 

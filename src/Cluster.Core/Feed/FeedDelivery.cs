@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Notifications;
@@ -75,9 +76,21 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     /// <summary>Each recipient has a time limit of their own, and a retry goes on with the one that failed.</summary>
     private async Task CallForEachAsync(FeedTurn turn, FeedEvent happened, CancellationToken cancel)
     {
+        var readAt = Stopwatch.GetTimestamp();
         foreach (var user in await setup.Recipients!(services, happened, cancel).ConfigureAwait(false))
         {
-            if (!turn.Served.Contains(user)) await CallAsync(turn, happened, user, cancel).ConfigureAwait(false);
+            if (turn.Served.Contains(user)) continue;
+            if (Stopwatch.GetElapsedTime(readAt) > FreshRows.FreshFor)
+            {
+                // It may have been deleted during the calls for other recipients.
+                var seq = happened.Entry.Seq;
+                if (await journal.FindAsync(happened.Room, seq).ConfigureAwait(false) is { } stored)
+                    happened = FeedEvent.Of(happened.Room, stored.ToItem(seq));
+                if (setup.Wants?.Invoke(happened) == false) return;
+                readAt = Stopwatch.GetTimestamp();
+            }
+
+            await CallAsync(turn, happened, user, cancel).ConfigureAwait(false);
             turn.Served.Add(user);
         }
     }

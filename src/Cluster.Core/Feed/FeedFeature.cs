@@ -15,6 +15,12 @@ namespace ActorCluster.Feed;
 internal sealed class FeedFeature(NodeState node, ControllerRegistry controllers, RoomJournal journal, PresenceFeature presence)
     : NodeFeature, IPreparationStep
 {
+    /// <summary>Announced by nodes that record stuck events, and retry or skip them for an operator.</summary>
+    public const string Capability = "actorcluster:feed";
+
+    /// <summary>A handler's name follows it in the name of its controller.</summary>
+    public const string ControllerPrefix = "feed-";
+
     public static readonly IReadOnlyList<Migration> Tables =
         [new("feed", 1, store => [new FeedProgressTable(store).Statement, new StuckTable(store).Statement])];
 
@@ -70,7 +76,7 @@ internal sealed class FeedFeature(NodeState node, ControllerRegistry controllers
         {
             var log = context.Services.GetRequiredService<ILogger<IFeedHandler>>();
             var pump = _pumps[setup.Name] = new FeedPump(setup, node.Store, journal, context.Services, log);
-            controllers.Add($"feed-{setup.Name}", null, _ => pump, alwaysFailsOver: true);
+            controllers.Add(ControllerPrefix + setup.Name, null, _ => pump, alwaysFailsOver: true);
         }
         node.Meters.ShowSeconds("feed.lag", "The age of the oldest event that a feed handler has not handled.", "actorcluster.feed.name", () =>
             _pumps.Select(pump => (pump.Key, pump.Value.Lag)));

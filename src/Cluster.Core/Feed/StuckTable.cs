@@ -1,5 +1,4 @@
 using System.Data.Common;
-using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 
@@ -109,14 +108,6 @@ internal sealed class StuckTable(StoreAddress store)
     public Task<List<(string Handler, StuckEvent Event)>> OldestAsync(StoreSession db, int most) => db.ReadAsync(
         row => (row.GetString(7), Read(row)),
         $"SELECT {Columns}, name FROM {_table} WHERE {IsStuck} ORDER BY position, name LIMIT {most}");
-
-    /// <summary>The handlers that are in use, each with the time of the first row behind its cursor, if there is one.</summary>
-    public Task<List<(string Name, DateTimeOffset? Since)>> HandlersAsync(StoreSession db) => db.ReadAsync(
-        row => (row.GetString(0), row.IsDBNull(1) ? (DateTimeOffset?)null : new DateTimeOffset(row.GetInt64(1), TimeSpan.Zero)),
-        $"""
-        SELECT name, (SELECT created FROM {store.Table(JournalSchema.Journal)} WHERE ordering > position ORDER BY ordering LIMIT 1)
-        FROM {_cursors} WHERE {RoomSchema.IsFeedInUse(store)} ORDER BY name
-        """);
 
     private static StuckEvent Read(DbDataReader row) => new(
         row.GetInt64(0),

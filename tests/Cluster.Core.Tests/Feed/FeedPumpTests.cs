@@ -110,6 +110,21 @@ public abstract class FeedPumpTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Many_failing_rooms_whose_causes_no_database_would_store_let_another_pass()
+    {
+        for (var i = 0; i < 12; i++) Write($"room/failing{i}", 1, 1);
+        Write("room/lobby", 1, 2);
+        _before = (happened, _) => happened.Room == "lobby"
+            ? Task.CompletedTask
+            : throw new TaskCanceledException($"\0\ud800{new string('x', 100_000)}");
+
+        Start();
+
+        await HandledAsync("lobby", 2);
+        Assert.StartsWith("TaskCanceledException:", (await StuckAsync(count: 12)).Cause, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_skip_cancels_an_attempt_that_hangs()
     {
         var attempts = 0;
@@ -210,7 +225,7 @@ public abstract class FeedPumpTests : IAsyncLifetime
 
     /// <summary>Waits until so many events are stuck, and returns the newest.</summary>
     private async Task<StuckEvent> StuckAsync(int count = 1) => (await TestCluster.UntilAsync<List<(string Handler, StuckEvent Event)>>(
-        $"{count} events are stuck", () => _line.ReadAsync(db => _stuck.OldestAsync(db, 10)), all => all.Count == count))[^1].Event;
+        $"{count} events are stuck", () => _line.ReadAsync(db => _stuck.OldestAsync(db, 20)), all => all.Count == count))[^1].Event;
 
     private async Task SkipAsync(StuckEvent stuck)
     {

@@ -3,6 +3,7 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Admin;
+using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Notifications;
 using ActorCluster.Tests.Shared;
@@ -18,6 +19,7 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
     private readonly ConcurrentQueue<FeedEvent> _handled = [];
     private readonly ConcurrentDictionary<string, TaskCompletionSource> _gates = [];
     private bool _hasHandler = true;
+    private bool _takesRequests = true;
 
     [Fact]
     public async Task Other_rooms_pass_a_slow_call()
@@ -54,6 +56,69 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
 
         await HandledAsync("last");
         Assert.Equal(["first", "slow", "last"], Texts);
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    [Trait("Duration", "long")]
+    public async Task An_erasure_takes_its_texts_from_causes_and_from_what_waits_for_a_handler_that_is_away()
+    {
+        await using var net = Net(concurrency: 1);
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        await node.Rooms.JoinAsync("busy", "eve");
+        await node.Rooms.SayAsync("busy", "eve", "poison of eve");
+        await node.ShowsAsync("stuck", "cause", "InvalidOperationException: No, thanks. poison of eve");
+        node = await RestartAsync(net, node, hasHandler: false);
+        await node.Rooms.CreateAsync("plans", "eve", "a secret title", "a secret topic");
+
+        await node.Get<IUserData>().EraseAsync("eve");
+
+        Assert.Equal([""], await node.SeeAsync("stuck", "cause"));
+        node = await RestartAsync(net, node, hasHandler: true);
+        await SayAsync(node.Rooms, "busy", "second");
+        await SayAsync(node.Rooms, "plans", "third");
+        await HandledAsync("second");
+        await HandledAsync("third");
+        Assert.Contains(_handled, e => e is { Room: "plans", Entry.Kind: RoomEntryKind.Created });
+        Assert.All(_handled, e => Assert.DoesNotMatch("secret|poison", WebhookBody.Of(e)));
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    [Trait("Duration", "long")]
+    public async Task A_message_that_is_deleted_during_a_slow_call_reaches_no_further_recipient()
+    {
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.WithMissedMessageHandler<Push>("push"),
+            Services = (_, services) => services.AddSingleton(this),
+        };
+        var rooms = (await net.StartInOrderAsync("ann"))[0].Rooms;
+        foreach (var user in (string[])["kim", "lea", "max"]) await rooms.JoinAsync("busy", user);
+        var sent = await rooms.SayAsync("busy", "kim", "@lea @max");
+        await SayAsync(rooms, "busy", "@lea");
+        await BegunAsync("@lea @max");
+
+        await rooms.DeleteAsync("busy", "kim", sent.Seq);
+        await Task.Delay(FreshRows.FreshFor);
+        Gate("push").SetResult();
+
+        await HandledAsync("@lea");
+        Assert.Equal(["@lea @max", "@lea"], Texts);
+    }
+
+    [Fact]
+    public async Task A_request_is_rejected_with_the_name_of_an_older_node_that_runs_the_handler()
+    {
+        _takesRequests = false;
+        await using var net = Net(concurrency: 1);
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        await node.ShowsAsync("handlers", "handler node", "bot ann");
+
+        var outcome = await node.TryAsync("feed-skip", "handler=bot", $"event={Guid.NewGuid()}");
+
+        Assert.False(outcome.Done);
+        Assert.StartsWith("Feed handler bot runs on ann, which has 0.2.1", outcome.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -112,22 +177,67 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
     [Fact]
     [Trait(Needs.Name, Needs.Time)]
     [Trait("Duration", "long")]
-    public async Task A_request_that_no_node_answers_is_withdrawn()
+    public async Task A_request_for_a_handler_that_runs_nowhere_is_rejected()
     {
         await using var net = Net(concurrency: 1);
         var node = (await net.StartInOrderAsync("ann"))[0];
         await SayAsync(node.Rooms, "busy", "poison");
         var id = await BegunAsync("poison");
         await node.ShowsAsync("stuck", "event", $"{id}");
-        await node.StopAsync();
-        _hasHandler = false;
-        node = (await net.StartInOrderAsync("ann"))[0];
+        node = await RestartAsync(net, node, hasHandler: false);
 
         var outcome = await node.TryAsync("feed-skip", "handler=bot", $"event={id}");
 
         Assert.False(outcome.Done);
-        Assert.StartsWith("The request is withdrawn", outcome.Reason, StringComparison.Ordinal);
+        Assert.StartsWith("Feed handler bot runs on no node", outcome.Reason, StringComparison.Ordinal);
         Assert.Equal([$"{id}"], await node.SeeAsync("stuck", "event"));
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    [Trait("Duration", "long")]
+    public async Task A_request_that_the_handlers_node_does_not_answer_is_withdrawn()
+    {
+        await using var net = Net(concurrency: 1);
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        await SayAsync(node.Rooms, "lobby", "other");
+        await HandledAsync("other");
+        var table = new StuckTable(node.Node.Store);
+        var unknownToIt = new StuckEvent(1_000, Guid.NewGuid(), "room/busy", 2, DateTimeOffset.UtcNow, 1, "");
+        await node.Node.AdminLine.TransactAsync(db => table.SaveAsync(db, "bot", [], [unknownToIt]));
+
+        var outcome = await node.TryAsync("feed-skip", "handler=bot", $"event={unknownToIt.Id}");
+
+        Assert.False(outcome.Done);
+        Assert.StartsWith("The request is withdrawn", outcome.Reason, StringComparison.Ordinal);
+        Assert.Equal(StuckRequest.None, await node.Node.AdminLine.ReadAsync(db => table.RequestOfAsync(db, "bot", unknownToIt.Id)));
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    [Trait("Duration", "long")]
+    public async Task A_stuck_event_and_what_has_passed_it_are_restored_from_SQLite_into_PostgreSQL()
+    {
+        using var server = new PostgresServer();
+        await using var net = Net(concurrency: 1);
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        await SayAsync(node.Rooms, "busy", "poison", "second");
+        await SayAsync(node.Rooms, "lobby", "other");
+        await HandledAsync("other");
+        await SayAsync(node.Rooms, "late", "poison 2");
+        await node.ShowsAsync("stuck", "room", "room/late"); // It is saved together with the progress.
+        var backup = await ToolTests.JsonAsync("backup", $"{net.Folder}/backups", "--store", net.Store);
+        await node.StopAsync();
+
+        await ToolTests.JsonAsync("restore", $"{backup["backup"]}", "--store", $"postgres:{server.ConnectionString}");
+
+        node = net.Start("ann", server.ConnectionString);
+        await node.ServesWithAsync();
+        Assert.Equal(["room/busy", "room/late"], await node.SeeAsync("stuck", "room"));
+        await node.ShowsAsync("handlers", "handler node", "bot ann");
+        await node.DoAsync("feed-skip", "handler=bot", $"event={await BegunAsync("poison")}");
+        await HandledAsync("second");
+        Assert.Equal(["other", "second"], Texts);
     }
 
     [Fact]
@@ -182,6 +292,13 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         return events.First(e => e.Entry.Text == text).Id;
     }
 
+    private async Task<TestNode> RestartAsync(TestNet net, TestNode node, bool hasHandler)
+    {
+        await node.StopAsync();
+        _hasHandler = hasHandler;
+        return (await net.StartInOrderAsync("ann"))[0];
+    }
+
     private TaskCompletionSource Gate(string text) =>
         _gates.GetOrAdd(text, _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
 
@@ -193,6 +310,7 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
     {
         With = akka =>
         {
+            if (!_takesRequests) CoreFeatures.Of(akka).State.Capabilities.Remove("actorcluster:feed");
             if (!_hasHandler) return;
             akka.WithFeedHandler<Bot>("bot", feed =>
             {
@@ -203,13 +321,24 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         Services = (_, services) => services.AddSingleton(this),
     };
 
+    private sealed class Push(StuckRoomTests test) : IMissedMessageHandler
+    {
+        public async Task HandleAsync(MissedMessage missed, CancellationToken cancel)
+        {
+            var sent = new FeedEvent(missed.Room, missed.Message);
+            test._begun.Enqueue(sent);
+            await test.Gate("push").Task.WaitAsync(cancel);
+            test._handled.Enqueue(sent);
+        }
+    }
+
     private sealed class Bot(StuckRoomTests test) : IFeedHandler
     {
         public async Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel)
         {
             test._begun.Enqueue(feedEvent);
             var text = feedEvent.Entry.Text;
-            if (text.StartsWith("poison", StringComparison.Ordinal)) throw new InvalidOperationException("No, thanks.");
+            if (text.StartsWith("poison", StringComparison.Ordinal)) throw new InvalidOperationException($"No, thanks. {text}");
             if (text is "first" or "slow") await test.Gate(text).Task.WaitAsync(cancel);
             test._handled.Enqueue(feedEvent);
         }
