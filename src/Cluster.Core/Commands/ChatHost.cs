@@ -152,12 +152,15 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
         var reply = await answer.ConfigureAwait(false);
         if (reply.Refusal != RoomRefusal.None || reply.Members == 0) return true;
         if (command is LeaveCommand) return await WriteAsync(_journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
-        if (reply.Remark != ReplyRemark.AlreadyIn) return true; // The join that created it, or a retry of that.
+
+        // A join with an event may be a retry, and must not undo a later leave. An earlier one comes from the next owner of an erased id.
+        var before = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
+        if (before == 1) return true;
 
         // Pages join every room that they list, so most joins must not write.
-        if (await ReadAsync(() => _journal.Conversations.HidersAsync(room)).ConfigureAwait(false) is not { } hiders) return false;
+        if (await ReadAsync(() => _journal.Conversations.HidersAsync(room, before)).ConfigureAwait(false) is not { } hiders) return false;
         if (!hiders.Contains(command.User)) return true;
-        if (!await WriteAsync(_journal.Conversations.Show(room, command.User)).ConfigureAwait(false)) return false;
+        if (!await WriteAsync(_journal.Conversations.Show(room, command.User, before)).ConfigureAwait(false)) return false;
         Notice(command.User);
         return true;
     }

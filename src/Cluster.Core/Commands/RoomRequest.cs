@@ -67,7 +67,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
         var hidesOrShows = command is JoinCommand or LeaveCommand && RoomKey.IsConversationOf(Room!, command.User);
         if (hidesOrShows && !await context.Host.HideOrShowAsync(Room!, command, answer).ConfigureAwait(false)) return Rejections.DatabaseUnavailable();
         var reply = await answer.ConfigureAwait(false);
-        if (ChangesOwnList(Command, reply)) context.Host.Notice(Command.User);
+        if (ChangesOwnList(Command, reply) || (reply.Seq > 0 && MayListOrUnlistCaller())) context.Host.Notice(Command.User);
         return Result.Of(reply);
     }
 
@@ -82,6 +82,15 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
         var result = await (this with { Command = standIn }).HandleAsync(context).ConfigureAwait(false);
         return result is { Rejection.Code: NotSupported } or { Value.Refusal: RoomRefusal.Filtered } ? rejection : result;
     }
+
+    /// <summary>The room tells only the other users whose lists an event changes.</summary>
+    private bool MayListOrUnlistCaller() => Command switch
+    {
+        ManageCommand { Act: RoomAct.Invite or RoomAct.Remove or RoomAct.Ban } act => act.Whom == act.User,
+        ConferenceCommand.Do { Act: ConferenceAct.Invite or ConferenceAct.Remove or ConferenceAct.Host or ConferenceAct.Unhost } act =>
+            act.Whom.Length == 0 || act.Whom == act.User,
+        _ => false,
+    };
 
     /// <summary>A conversation is named by users' ids, which the application chooses, and a join creates no private room.</summary>
     private bool MayCreateDotSegment() => (Command, RoomKey.KindOf(Room!))

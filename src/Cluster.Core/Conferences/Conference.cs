@@ -95,13 +95,14 @@ internal sealed class Conference : IRoomRules
     public IReadOnlyList<MemberChange> Apply(RoomEvent happened, long seq)
     {
         var isMove = happened is ConferenceEvent.Scheduled && _madeBy is not null && !_hasEnded;
+        var listed = happened is ConferenceEvent.Did { Act: ConferenceAct.End } ? _people.Listed() : null;
         if (isMove) _plan = ((ConferenceEvent.Scheduled)happened).Plan;
         else TakeIn(happened, seq);
         return happened switch
         {
             ConferenceEvent.Scheduled => isMove ? [] : [.. _people.All.Select(person => Listed(person.Name))],
             ConferenceEvent.Did { Act: ConferenceAct.Invite } did => [new MemberChange(did.Whom, 0)],
-            ConferenceEvent.Did { Act: ConferenceAct.End } => [MemberChange.Gone("")],
+            ConferenceEvent.Did { Act: ConferenceAct.End } => [MemberChange.Gone("") with { Affected = listed }],
             ConferenceEvent.Did { Act: ConferenceAct.Remove or ConferenceAct.Host or ConferenceAct.Unhost } did when !_hasEnded =>
                 [Listed(did.Whom)],
             ErasedEvent { UpTo: 0 } => [MemberChange.Gone(happened.User)],
@@ -257,7 +258,7 @@ internal sealed class Conference : IRoomRules
         if (!stays && person.Standing is PersonStanding.Here or PersonStanding.Waiting) yield return new LeftEvent(user);
         if (person.IsHost && !erase.Keeps(Gains.Host))
         {
-            var successor = _people.SuccessorOf(user);
+            var successor = _people.SuccessorOf(user, _hasEnded);
             if (successor is { IsHost: false }) yield return new ConferenceEvent.Did("", ConferenceAct.Host, successor.Name, MediaKinds.None);
             if (successor is not null || !stays) yield return new ConferenceEvent.Did("", ConferenceAct.Unhost, user, MediaKinds.None);
         }

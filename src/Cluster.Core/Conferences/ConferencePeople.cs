@@ -15,11 +15,16 @@ internal sealed class ConferencePeople
     public Person? Find(string user) => _people.GetValueOrDefault(user);
 
     /// <summary>Who leads in place of a host: another host, else the earliest who is here, else who may come in. Never a guest.</summary>
-    public Person? SuccessorOf(string host) => All
+    public Person? SuccessorOf(string host, bool hasEnded) => All
+        .Where(other => !hasEnded || other.IsHost || other.ReadsAfterEnd) // The end makes even those welcome who only waited.
         .Where(other => other.Name != host && (other.IsHost || other is { IsGuest: false, Standing: PersonStanding.Here or PersonStanding.Welcome }))
         .OrderBy(other => (!other.IsHost, other.Standing != PersonStanding.Here, other.IsInvited, other.Since))
         .ThenBy(other => other.Name, StringComparer.Ordinal)
         .FirstOrDefault();
+
+    /// <summary>Those who have the conference in their list of rooms.</summary>
+    public List<string> Listed() =>
+        [.. All.Where(person => person.Standing == PersonStanding.Here || person.IsHost || person.IsInvited).Select(person => person.Name)];
 
     public void Set(Person person)
     {

@@ -87,7 +87,11 @@ internal abstract partial class RoomActor
         }
         _outbox.Publish(stored, _committed);
         foreach (var change in stored.Changes)
+        {
             if (change.User.Length > 0 && change.User != stored.Event.User) _setup.Notice(change.User);
+            foreach (var user in change.Affected ?? []) _setup.Notice(user);
+        }
+
         _conversation?.Committed(stored, _committed);
         if (stored.Dropped.Count > 0) _journal.Files.Drop(stored.Dropped);
         if (_snapshot is not { } taken || taken.Seq != _committed) return;

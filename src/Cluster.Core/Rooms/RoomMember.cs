@@ -18,4 +18,7 @@ internal readonly record struct MemberChange(string User, long Since, RoomRole R
     public static MemberChange Gone(string user) => new(user, -1);
 
     public bool IsGone => Since < 0;
+
+    /// <summary>With the empty user, who stands for all: those who had the room in their list.</summary>
+    public IReadOnlyList<string>? Affected { get; init; }
 }
