@@ -8,6 +8,8 @@
 #   ./test.sh --without-media  Both tiers, without Janus and browsers. With --system, only that tier.
 #   ./test.sh --days-ahead N   Both tiers, or the one named, with the wall clock of every process set forward.
 #   ./test.sh --long           What both leave out for time: some failure scenarios, Firefox, simulcast, and every benchmark once and small.
+#   ./test.sh --model          The model-based test at full size: 2,000 sequences on SQLite and 200 on PostgreSQL.
+#   ./test.sh --model-faults   Plants each fault of tests/model-faults/ in a copy, and says whether the model finds it.
 #   ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--scenario NAME] [--existing-cluster akka|store] [--json]
 #                              Fault injection on real processes and networks, instead of the tests.
 set -u
@@ -20,7 +22,7 @@ tier="" media=media ahead=""
 while [ $# -gt 0 ] && [ "$tier" != nemesis ]; do
   case $1 in
     --quick) tier=first ;;
-    --system | --all | --long | --nemesis) tier=${1#--} ;;
+    --system | --all | --long | --model | --model-faults | --nemesis) tier=${1#--} ;;
     --without-media) media="" tier=${tier:-all} ;;
     --days-ahead)
       [[ ${2:-} =~ ^[1-9][0-9]{0,3}$ ]] || fail "--days-ahead takes 1 to 9999 days."
@@ -28,7 +30,7 @@ while [ $# -gt 0 ] && [ "$tier" != nemesis ]; do
       shift
       ;;
     -h | --help) sed -n '2,/^set /s/^# \{0,1\}//p' test.sh; exit ;;
-    *) fail "'$1' is not known; there are --system, --all, --quick, --without-media, --long, --days-ahead and --nemesis." ;;
+    *) fail "'$1' is not known; there are --system, --all, --quick, --without-media, --long, --model, --model-faults, --days-ahead and --nemesis." ;;
   esac
   shift
 done
@@ -113,6 +115,16 @@ the packed examples, real time limits, and the linters."
     for name in MultiNode Media; do run_tests $name Duration=long; done
     rows=$($bench list) && [ -n "$rows" ] || fail "the bench does not list its rows."
     run_benches $rows
+    finish
+    ;;
+  model)
+    . tests/model.sh
+    check_model
+    finish
+    ;;
+  model-faults)
+    . tests/model.sh
+    check_model_faults
     finish
     ;;
   nemesis)

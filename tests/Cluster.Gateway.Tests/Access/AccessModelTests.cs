@@ -1,31 +1,64 @@
-using System.Collections.Concurrent;
 using System.Globalization;
+using ActorCluster.Gateway.Tests.Access.Model;
+using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Gateway.Tests.Access;
 
-/// <summary>Random commands on a real node, against a reference model. <c>ACCESS_SEQUENCES</c> sets how many sequences run.</summary>
+/// <summary>
+/// Random sequences on a real node, against a model of the whole product. CONTRIBUTING.md describes the settings.
+/// </summary>
 public sealed class AccessModelTests(ITestOutputHelper output)
 {
-    private const int SequencesPerNode = 2_000;
+    private const int QuickSequences = 40;
+    private const int FurtherSequencesMax = 200;
+
+    private readonly Coverage _coverage = new();
+
+    private static int FirstSeed => Setting("MODEL_SEED", 1);
 
     [Fact]
-    public async Task Nobody_receives_what_the_model_forbids_and_members_miss_nothing()
+    public async Task Nobody_receives_what_the_model_forbids_or_misses_what_it_requires()
     {
-        var count = int.Parse(Environment.GetEnvironmentVariable("ACCESS_SEQUENCES") ?? "150", CultureInfo.InvariantCulture);
-        var violations = new ConcurrentQueue<string>();
-        foreach (var seeds in Enumerable.Range(1, count).Chunk(SequencesPerNode))
-        {
-            using var folder = new TempFolder();
-            await using var node = await RealNode.StartAsync(folder);
-            await Parallel.ForEachAsync(seeds, new ParallelOptions { MaxDegreeOfParallelism = 50 }, async (seed, _) =>
-            {
-                await using var sequence = new AccessSequence(node.Url, seed);
-                foreach (var violation in await sequence.RunAsync()) violations.Enqueue(violation);
-            });
-        }
+        var count = Setting("MODEL_SEQUENCES", QuickSequences);
 
-        output.WriteLine($"{count} sequences, {violations.Count} violations");
-        var kinds = violations.GroupBy(found => (found.Split(':')[0], found.Contains("in \"conference\"", StringComparison.Ordinal)));
-        Assert.True(violations.IsEmpty, string.Join('\n', kinds.Select(kind => $"{kind.Count()} times, such as {kind.MinBy(found => found.Length)}")));
+        await RunAsync(FirstSeed, count, newDatabase: null);
+
+        // Chance may leave a rare step out, but not in so many further sequences.
+        if (count < QuickSequences) return;
+        for (var done = count; _coverage.Unused.Count > 0 && done < count + FurtherSequencesMax; done += QuickSequences)
+            await RunAsync(FirstSeed + done, QuickSequences, newDatabase: null);
+        var unknown = _coverage.Unused;
+        Assert.True(unknown.Count == 0, $"No step of the model has used {string.Join(", ", unknown)}. Give each a rule and a step.");
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public async Task The_same_holds_on_PostgreSQL()
+    {
+        using var server = new PostgresServer();
+
+        await RunAsync(FirstSeed, Setting("MODEL_POSTGRES_SEQUENCES", 6), () =>
+        {
+            var name = PostgresServer.NewSchema();
+            server.Execute($"CREATE DATABASE {name}");
+            return $"{server.ConnectionString};Database={name}";
+        });
+    }
+
+    private static int Setting(string name, int otherwise) =>
+        Environment.GetEnvironmentVariable(name) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : otherwise;
+
+    private async Task RunAsync(int firstSeed, int count, Func<string>? newDatabase)
+    {
+        var run = new ModelRun(firstSeed, count)
+        {
+            Coverage = _coverage,
+            NewDatabase = newDatabase,
+            Lingers = Setting("MODEL_LINGER", 0) == 1,
+            StopsEarly = Setting("MODEL_STOP", 0) == 1,
+        };
+        await run.RunAsync();
+        output.WriteLine(run.Figures);
+        Assert.False(run.HasFindings, $"{run.Figures}\n{run.Report}");
     }
 }

@@ -1,0 +1,88 @@
+namespace ActorCluster.Gateway.Tests.Access.Model;
+
+/// <summary>An event of a room, as it reads now.</summary>
+internal sealed class Entry(long seq, string kind, string user)
+{
+    /// <summary>The kind of an event that the product wrote of its own accord, and that the model does not predict.</summary>
+    public const string Unknown = "unknown";
+
+    public long Seq => seq;
+
+    public string Kind => kind;
+
+    public string User => user;
+
+    /// <summary>The message that it changes.</summary>
+    public Entry? Of { get; set; }
+
+    public long Reply { get; set; }
+
+    public string Text { get; set; } = "";
+
+    public string Data { get; set; } = "";
+
+    public string Title { get; set; } = "";
+
+    public string Emoji { get; set; } = "";
+
+    public List<Upload> Files { get; } = [];
+
+    public HashSet<(string Emoji, string User)> Reactions { get; } = [];
+
+    public HashSet<string> Mentioned { get; set; } = [];
+
+    public Entry? LastEdit { get; set; }
+
+    public bool IsDeleted { get; private set; }
+
+    /// <summary>It is by a former owner of its user's id.</summary>
+    public bool IsErased { get; private set; }
+
+    /// <summary>What it read before, which the feed may have delivered in the meantime.</summary>
+    public List<string> FormerContent { get; } = [];
+
+    public bool IsMessage => kind == "message" && !IsDeleted;
+
+    public IEnumerable<string> Content => [Text, Data, .. Files.Select(file => file.Name)];
+
+    public void Delete()
+    {
+        FormerContent.AddRange(Content);
+        Text = Data = "";
+        Files.Clear();
+        Reactions.Clear();
+        IsDeleted = true;
+    }
+
+    public void Erase(string erased)
+    {
+        Reactions.RemoveWhere(reaction => reaction.User == erased);
+        Mentioned.Remove(erased);
+        IsErased |= user == erased;
+        if (user != erased || kind == "data") return; // A room's data belongs to the room.
+        if (kind == "message") Delete();
+        Text = Title = Emoji = "";
+        FormerContent.Clear();
+    }
+}
+
+/// <summary>A file, whose content is its name.</summary>
+internal sealed record Upload(string Id, string Name, string User);
+
+/// <summary>One membership, from a join to its end.</summary>
+/// <param name="since">The join.</param>
+/// <param name="from">The first event that the user may read.</param>
+internal sealed class Stay(long since, long from)
+{
+    public long Since { get; } = since;
+
+    public long From => from;
+
+    public long ReadTo { get; set; } = since;
+
+    /// <summary>A WebSocket or the hub has streamed it.</summary>
+    public bool WasConnected { get; set; }
+
+    /// <summary>The event that ended it, and the code that a WebSocket is told.</summary>
+    public (long Seq, string Code)? End { get; set; }
+}
