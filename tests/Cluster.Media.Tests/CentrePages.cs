@@ -12,7 +12,11 @@ internal static class CentrePages
     /// <returns>0 where all went as it should.</returns>
     public static async Task<int> RunAsync(string? photos)
     {
-        await using var nodes = new SampleNodes(2, withMedia: false, "--Cluster:Descriptions:node1", "Tokyo, rack 4", "--Cluster:Descriptions:node2", photos is null ? Markup : "Osaka");
+        await using var nodes = new SampleNodes(
+            2, withMedia: false,
+            "--Cluster:Descriptions:node1", "Tokyo, rack 4", "--Cluster:Descriptions:node2", photos is null ? Markup : "Osaka",
+            "--Cluster:Webhooks:crm:Url", $"{SampleNodes.UrlOf(0)}/no-receiver", "--Cluster:Webhooks:crm:Secret", "a secret of its own",
+            "--Cluster:Webhooks:crm:Events", "message.sent");
         return await nodes.BrowseAsync(["--disable-gpu"], async browser =>
         {
             await OperateAsync(nodes, await browser.NewPageAsync(), photos);
@@ -40,12 +44,20 @@ internal static class CentrePages
         await page.LooksGoodAsync("a question");
         await page.Keyboard.PressAsync("Escape");
         await ActAsync(page.Row("nodes", "node2"), "Set mode", "Controller");
-        await page.Row("controllers").Locator("[data-label=Node]:text('node2')").WaitForAsync();
+        await page.Row("controllers", "node-controller").Locator("[data-label=Node]:text('node2')").WaitForAsync();
 
         await page.ClickAsync("#parts >> text=Jobs");
         await ActAsync(page.Row("kinds", "announce"), "Submit", "team-1: hello");
         await page.Row("jobs", "✓ Done", "message 3").WaitForAsync();
         await page.LooksGoodAsync("jobs");
+
+        await page.ClickAsync("#parts >> text=Feed");
+        await ActAsync(page.Row("stuck", "webhook-crm", "room/team-1", "The receiver answers with 4"), "Retry");
+        await page.Locator("#outcome", new() { HasText = "is tried again now" }).WaitForAsync();
+        await page.LooksGoodAsync("feed");
+        await ActAsync(page.Row("stuck", "room/team-1"), "Skip");
+        await page.Locator("#outcome", new() { HasText = "is skipped" }).WaitForAsync();
+        await page.Locator("[data-rows=stuck] caption").WaitForAsync();
 
         await page.ClickAsync("#parts >> text=Settings");
         await ActAsync(page.Row("settings", "AtOnce"), "Change", Markup);
@@ -60,6 +72,7 @@ internal static class CentrePages
         await page.LooksGoodAsync("rooms");
         await page.ClickAsync("#parts >> text=Audit");
         await page.Row("audit", "user operator", "move shard").WaitForAsync();
+        await page.Row("audit", "user operator", "skip event", "webhook-crm").WaitForAsync();
         Assert.Equal(0, await page.Row("audit", "drain").CountAsync());
 
         await page.ClickAsync("#parts >> text=Nodes");

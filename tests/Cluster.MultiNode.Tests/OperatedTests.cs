@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.IO.Compression;
 using System.Net;
 using System.Text;
+using System.Text.Json.Nodes;
 using ActorCluster.Admin;
 using ActorCluster.Cli;
 using ActorCluster.Client;
@@ -29,6 +30,8 @@ public sealed class OperatedTests : IAsyncDisposable
         [
             "--Cluster:Import:CamIni", _cluster.Folder.At("cam.ini"),
             "--OTEL_EXPORTER_OTLP_ENDPOINT", collector.Urls.Single(), "--OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf",
+            "--Cluster:Webhooks:crm:Url", $"{collector.Urls.Single()}/hook", "--Cluster:Webhooks:crm:Secret", "a secret of its own",
+            "--Cluster:Webhooks:crm:Events", "message.sent",
         ];
         _cluster.Nodes.AddRange(_cluster.Add("localhost", with), _cluster.Add("127.0.0.1", with));
         File.WriteAllText(_cluster.Folder.At("token"), SampleCluster.Secret + "\r\n");
@@ -58,6 +61,7 @@ public sealed class OperatedTests : IAsyncDisposable
         var (_, id) = await RunAsync("jobs", "submit", "announce", "lobby: Back at noon");
         await SaysAsync("message 2", "jobs", "--id", id);
         Assert.Equal((1, "The job is done.\n"), await RunAsync("jobs", "cancel", id));
+        await FeedVerbsAsync();
         await SaysAsync("goes to 127.0.0.1", "move", "lobby", "--to", "127.0.0.1");
         await SaysAsync("lobby", "rooms", "--node", "127.0.0.1");
         await SaysAsync("node-controller runs on 127.0.0.1", "switch", "--to", "127.0.0.1");
@@ -76,6 +80,19 @@ public sealed class OperatedTests : IAsyncDisposable
         await SaysAsync("User ann is erased", "user", "erase", "ann", "--yes");
         await SaysAsync("Done", "user", "erasures");
         await SaysAsync("bundle.json", "bundle", _cluster.Folder.At("bundle.json"));
+    }
+
+    /// <summary>The webhook's receiver rejects the job's message.</summary>
+    private async Task FeedVerbsAsync()
+    {
+        await SaysAsync("room/lobby", "feed");
+        var id = $"{JsonNode.Parse((await RunAsync("feed", "--json")).Said)!["stuck"]![0]!["event"]}";
+        Assert.Equal((0, $"Event {id} (room/lobby, seq 2) is tried again now.\n"), await RunAsync("feed", "retry", "webhook-crm", id));
+        Assert.Equal(64, (await RunAsync("feed", "skip", "crm", id)).Code);
+        Assert.Equal(0, (await RunAsync("feed", "skip", "webhook-crm", id)).Code);
+        Assert.Equal(1, (await RunAsync("feed", "skip", "webhook-crm", id)).Code);
+        await SaysAsync($"retry event {id} of feed handler webhook-crm", "audit", "--json");
+        await SaysAsync($"done. Event {id} (room/lobby, seq 2) is skipped", "audit", "--json");
     }
 
     private async Task StrangersAsync()
@@ -115,7 +132,11 @@ public sealed class OperatedTests : IAsyncDisposable
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
         var app = builder.Build();
-        app.Run(async context => _collected.Enqueue(await new StreamReader(context.Request.Body).ReadToEndAsync()));
+        app.Run(async context =>
+        {
+            if (context.Request.Path == "/hook") context.Response.StatusCode = 413;
+            else _collected.Enqueue(await new StreamReader(context.Request.Body).ReadToEndAsync());
+        });
         await app.StartAsync();
         return app;
     }
