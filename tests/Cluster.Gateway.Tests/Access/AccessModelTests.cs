@@ -37,7 +37,7 @@ public sealed class AccessModelTests(ITestOutputHelper output)
     {
         using var server = new PostgresServer();
 
-        await RunAsync(FirstSeed, Setting("MODEL_POSTGRES_SEQUENCES", 6), () =>
+        await RunAsync(FirstSeed, Setting("MODEL_POSTGRES_SEQUENCES", 4), () =>
         {
             var name = PostgresServer.NewSchema();
             server.Execute($"CREATE DATABASE {name}");

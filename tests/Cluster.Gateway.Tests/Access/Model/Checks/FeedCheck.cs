@@ -30,12 +30,12 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
         }
     }
 
-    /// <summary>Checks what has come so far.</summary>
-    public void Drain()
+    /// <summary>Checks what has come so far. Until an erasure is done, its own events may name the reactions that they take back.</summary>
+    public void Drain(bool duringErasure = false)
     {
         foreach (var room in world.Rooms)
         {
-            while (feed.Of(room.Label).Take() is { } signal) Check(room, signal);
+            while (feed.Of(room.Label).Take() is { } signal) Check(room, signal, duringErasure);
         }
     }
 
@@ -63,7 +63,7 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
             ? $"{offline} has missed {room.Label} #{missed.Seq}"
         : null;
 
-    private void Check(RoomModel room, Signal signal)
+    private void Check(RoomModel room, Signal signal, bool duringErasure = false)
     {
         var seq = (long)signal.Data["seq"]!;
         if (room.Log.ElementAtOrDefault((int)seq - 1) is not { } entry)
@@ -76,7 +76,7 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
         var content = entry.Of ?? entry;
         var shown = new Facts().Allow(Facts.Shows(subject, [entry.Title, .. content.Content, .. content.FormerContent]));
         if (entry is { IsMessage: true, LastEdit: null }) shown.Require(Facts.Shows(subject, entry.Content));
-        if (entry.Kind == "message") shown.AllowAny($"{subject} has ");
+        if (entry.Kind == "message" || (duringErasure && entry.Kind == Entry.Unknown)) shown.AllowAny($"{subject} has ");
         if (entry.Emoji.Length > 0) shown.Require($"{subject} has {entry.Emoji} of {entry.User}");
 
         // A handler's entry has one kind for all that only conferences have.
