@@ -143,10 +143,10 @@ public sealed class TestNode
         Noted("crashes").IsStoreCut = true;
         return EndAsync(async () =>
         {
-            if (_node is { State: { Life: { } life, System: ExtendedActorSystem system } } node)
+            if (_node is { State: { Membership: { } membership, System: ExtendedActorSystem system } } node)
             {
                 if (node.Controllers.Host is { } controllers) await controllers.DisposeAsync().ConfigureAwait(false); // Work ends with its process.
-                await life.Place.DisposeAsync().ConfigureAwait(false);
+                await membership.Table.DisposeAsync().ConfigureAwait(false);
                 system.Abort();
                 await system.WhenTerminated.ConfigureAwait(false);
             }

@@ -61,14 +61,14 @@ internal sealed class VirtualCluster
         }
         var turn = _reports++ % _nodes.Count;
         var node = _nodes[turn] = _nodes[turn] with { ReportedAt = now };
-        foreach (var (call, room) in _calls.Values.Where(c => c.Room.Life == node.Life).ToList()) _calls[call.Name] = (call, room.Seen(MediaUse.Expected(call.PresentAt(now)), now));
+        foreach (var (call, room) in _calls.Values.Where(c => c.Room.IncarnationId == node.IncarnationId).ToList()) _calls[call.Name] = (call, room.Seen(MediaUse.Expected(call.PresentAt(now)), now));
         if (!_moves) return;
-        foreach (var conference in Balance.Leaving(node.Life, View(now), _policy)) Move(conference, now);
+        foreach (var conference in Balance.Leaving(node.IncarnationId, View(now), _policy)) Move(conference, now);
     }
 
     /// <summary>What each node really carries, in units.</summary>
     public IReadOnlyList<double> Units(DateTimeOffset now) =>
-        [.. _nodes.Select(n => _calls.Values.Where(c => c.Room.Life == n.Life).Sum(c => MediaUse.Expected(c.Call.PresentAt(now)).Units))];
+        [.. _nodes.Select(n => _calls.Values.Where(c => c.Room.IncarnationId == n.IncarnationId).Sum(c => MediaUse.Expected(c.Call.PresentAt(now)).Units))];
 
     private void Move(string conference, DateTimeOffset now)
     {

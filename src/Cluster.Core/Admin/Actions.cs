@@ -21,7 +21,7 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
 
     private static readonly TimeSpan MoveAgainAfter = TimeSpan.FromMilliseconds(200);
 
-    private Roster Roster => node.Life?.Roster ?? Roster.Empty;
+    private MembershipSnapshot Snapshot => node.Membership?.Snapshot ?? MembershipSnapshot.Empty;
 
     /// <summary>Its words for the audit log, and the action itself, not yet begun.</summary>
     /// <exception cref="ArgumentException">It cannot be asked so.</exception>
@@ -50,8 +50,8 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
 
     public static string WordsFor(IEnumerable<KeyValuePair<string, string?>> changes) => string.Join(", ", changes.Select(c => c.Value is null ? $"reset {c.Key}" : $"set {c.Key}={c.Value}"));
 
-    private Life Member(Asked asked, string name) => Roster.In.LastOrDefault(l => l.Name.Equals(asked.Needed(name), StringComparison.OrdinalIgnoreCase))
-        ?? throw new ArgumentException($"{asked[name]} is no live member; members are {string.Join(", ", Roster.In.Select(l => l.Name).DefaultIfEmpty("none"))}.");
+    private Incarnation Member(Asked asked, string name) => Snapshot.Members.LastOrDefault(row => row.Name.Equals(asked.Needed(name), StringComparison.OrdinalIgnoreCase))
+        ?? throw new ArgumentException($"{asked[name]} is no live member; members are {string.Join(", ", Snapshot.Members.Select(row => row.Name).DefaultIfEmpty("none"))}.");
 
     private Deed Drain(string name, TimeSpan? within) => (within is null ? $"undrain {name}" : $"drain {name} within {within}", async () =>
         await (within is { } time ? drains.DrainAsync(name, time) : drains.TakeBackAsync(name)).ConfigureAwait(false) is (false, var reason)
@@ -61,7 +61,7 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
     private Deed Forget(string name) => ($"forget {name}", async () =>
     {
         var outcome = await node.AdminLine.TransactAsync(db => RetiredNode.ForgetAsync(db, node.Store, name)).ConfigureAwait(false);
-        node.Life?.Wake();
+        node.Membership?.Wake();
         return outcome;
     }
     );
@@ -80,11 +80,11 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
         if (changes.Count == 0) throw new ArgumentException("Name a setting.");
         // A secret under a wrong key, or in place of one, must not reach the audit log.
         _ = LiveSettings.First.Changed(changes.Where(c => c.Value is not null));
-        return (WordsFor(changes.Select(c => c.Value is not null || Roster.Live.IsSet(c.Key) ? c : new("a key that is not known to be set", null))), () => SetAsync(_ => changes, "All nodes follow within a second."));
+        return (WordsFor(changes.Select(c => c.Value is not null || Snapshot.Live.IsSet(c.Key) ? c : new("a key that is not known to be set", null))), () => SetAsync(_ => changes, "All nodes follow within a second."));
     }
 
     /// <summary>Any name has a shard: a slip would move other rooms.</summary>
-    private Deed MoveRoom(string room, Life to)
+    private Deed MoveRoom(string room, Incarnation to)
     {
         var (what, act) = MoveShard(ChatRoomRegion.ShardOf(room), to);
         return (what, async () => (await chat.StandingAsync(room, "").ConfigureAwait(false)).Head > 0
@@ -92,15 +92,15 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
             : new(false, "There is no room of that name; capitals count. A private one is moved by its shard."));
     }
 
-    private Deed MoveShard(string shard, Life to) => ($"move shard {shard} to {to.Name}", () => to.FreeBy is not null
+    private Deed MoveShard(string shard, Incarnation to) => ($"move shard {shard} to {to.Name}", () => to.FreeBy is not null
         ? Task.FromResult(new Outcome(false, $"{to.Name} takes no rooms: it drains, or is a front end."))
         : SetAsync(_ => [Pair(LiveOptions.PinKey(shard), to.Name)], $"Shard {shard} goes to {to.Name} with all its rooms, and stays until {LiveOptions.PinKey(shard)} is reset."));
 
     private async Task<Outcome> SetAsync(Func<LiveSettings, IEnumerable<KeyValuePair<string, string?>>> changes, string done)
     {
         var after = await node.AdminLine.TransactAsync(db => new SettingTable(node.Store, db).OrderAsync(changes)).ConfigureAwait(false);
-        node.Life?.Wake();
-        var strangers = string.Join(", ", after.Options.NodeNames.Except(Roster.In.Select(l => l.Name), StringComparer.OrdinalIgnoreCase));
+        node.Membership?.Wake();
+        var strangers = string.Join(", ", after.Options.NodeNames.Except(Snapshot.Members.Select(row => row.Name), StringComparer.OrdinalIgnoreCase));
         return new(true, $"{done} The settings have version {after.Version}{(strangers.Length > 0 ? $", and name who is no member now: {strangers}" : "")}.");
     }
 

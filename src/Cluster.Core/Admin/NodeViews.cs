@@ -17,27 +17,27 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     private const int MovesMax = 20;
 
     /// <summary>As this node read them last.</summary>
-    public static JsonArray Remembered(NodeState node) => Shown.Table(Lives(node), life => Row(node, life, []));
+    public static JsonArray Remembered(NodeState node) => Shown.Table(Incarnations(node), incarnation => Row(node, incarnation, []));
 
     public async Task<JsonObject> ReadAsync()
     {
         var (store, media) = (node.Store, new MediaRoomTable(node.Store, db));
         var shards = (await new HomeTable(store, db, HomeTable.Shard).ReadAsync().ConfigureAwait(false)).Values;
         var seats = await new HomeTable(store, db, HomeTable.Controller).ReadAsync().ConfigureAwait(false);
-        var jobs = (await new JobTable(store, db).HeldAsync().ConfigureAwait(false)).CountBy(job => job.Life).ToDictionary();
-        var findings = await FindingTable.ByLifeAsync(db, store).ConfigureAwait(false);
+        var jobs = (await new JobTable(store, db).HeldAsync().ConfigureAwait(false)).CountBy(job => job.IncarnationId).ToDictionary();
+        var findings = await FindingTable.ByIncarnationAsync(db, store).ConfigureAwait(false);
         var loads = new PlacementView(
             [.. await media.NodesAsync().ConfigureAwait(false)], await media.RoomsAsync().ConfigureAwait(false), ZoneLinks.Parse("")!, TimeProvider.System.GetUtcNow());
         return new()
         {
-            ["nodes"] = Shown.Table(Lives(node), life =>
+            ["nodes"] = Shown.Table(Incarnations(node), incarnation =>
             {
-                var row = Row(node, life, life.Id == node.Life!.Self.Id ? sources.Diagnostics.Findings : findings[life.Id]);
-                var isIn = life.State == LifeState.In;
-                row["shards"] = shards.Count(home => isIn && home.Life == life.Id);
-                row["conferences"] = loads.Rooms.Count(room => isIn && room.Life == life.Id);
-                row["mediaLoad"] = loads.Nodes.FirstOrDefault(n => n.Life == life.Id && n.HasRooms) is { } server ? Math.Round(loads.LoadOf(server), 2) : null;
-                row["jobs"] = jobs.GetValueOrDefault(life.Id);
+                var row = Row(node, incarnation, incarnation.Id == node.Membership!.Self.Id ? sources.Diagnostics.Findings : findings[incarnation.Id]);
+                var isIn = incarnation.State == IncarnationState.Up;
+                row["shards"] = shards.Count(home => isIn && home.IncarnationId == incarnation.Id);
+                row["conferences"] = loads.Rooms.Count(room => isIn && room.IncarnationId == incarnation.Id);
+                row["mediaLoad"] = loads.Nodes.FirstOrDefault(n => n.IncarnationId == incarnation.Id && n.HasRooms) is { } server ? Math.Round(loads.LoadOf(server), 2) : null;
+                row["jobs"] = jobs.GetValueOrDefault(incarnation.Id);
                 return row;
             }),
             ["controllers"] = Shown.Table(sources.Controllers.Host?.Status() ?? [], status => Row(status, seats.GetValueOrDefault(status.Name))),
@@ -50,48 +50,48 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     /// <summary>What one node still carries, with the shards of all regions as they report them now.</summary>
     public async Task<JsonObject> LoadAsync(string name)
     {
-        await node.Life!.LookAsync().ConfigureAwait(false); // A drain may have been ordered a moment ago.
-        var life = node.Life.Roster.In.LastOrDefault(l => l.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
-        var regions = sources.Diagnostics.Shards!.Latest().Shards.Where(region => region.Node.ToString() == life?.Address).ToList();
+        await node.Membership!.RefreshAsync().ConfigureAwait(false); // A drain may have been ordered a moment ago.
+        var incarnation = node.Membership.Snapshot.Members.LastOrDefault(row => row.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+        var regions = sources.Diagnostics.Shards!.Latest().Shards.Where(region => region.Node.ToString() == incarnation?.Address).ToList();
         var shards = regions.Sum(region => region.Count);
-        var conferences = (await new MediaRoomTable(node.Store, db).RoomsAsync().ConfigureAwait(false)).Count(room => room.Life == life?.Id);
-        var jobs = (await new JobTable(node.Store, db).HeldAsync().ConfigureAwait(false)).Count(job => job.Life == life?.Id);
+        var conferences = (await new MediaRoomTable(node.Store, db).RoomsAsync().ConfigureAwait(false)).Count(room => room.IncarnationId == incarnation?.Id);
+        var jobs = (await new JobTable(node.Store, db).HeldAsync().ConfigureAwait(false)).Count(job => job.IncarnationId == incarnation?.Id);
         return new()
         {
-            ["drains"] = life?.FreeBy is not null,
+            ["drains"] = incarnation?.FreeBy is not null,
             ["shards"] = shards,
             ["conferences"] = conferences,
             ["jobs"] = jobs,
-            ["empty"] = life is null || (regions.Count > 0 && shards + conferences + jobs == 0),
+            ["empty"] = incarnation is null || (regions.Count > 0 && shards + conferences + jobs == 0),
         };
     }
 
     /// <summary>Of each name the life that matters most.</summary>
-    private static IEnumerable<Life> Lives(NodeState node) => (node.Life?.Roster.Lives ?? [])
-        .OrderByDescending(l => (l.State == LifeState.In, l.State != LifeState.Out, l.Place)).DistinctBy(l => l.Name).OrderBy(l => l.Name, StringComparer.Ordinal);
+    private static IEnumerable<Incarnation> Incarnations(NodeState node) => (node.Membership?.Snapshot.Incarnations ?? [])
+        .OrderByDescending(row => (row.State == IncarnationState.Up, row.State != IncarnationState.Down, row.Ordinal)).DistinctBy(row => row.Name).OrderBy(row => row.Name, StringComparer.Ordinal);
 
-    private static JsonObject Row(NodeState node, Life life, IEnumerable<Finding> findings) => new()
+    private static JsonObject Row(NodeState node, Incarnation incarnation, IEnumerable<Finding> findings) => new()
     {
-        ["name"] = life.Name,
-        ["description"] = life.Description,
-        ["mode"] = $"{life.Mode}",
-        ["health"] = life.State == LifeState.Out ? "out"
-            : life.State != LifeState.In ? "joining"
-            : !node.Hears(life) ? "not heard"
+        ["name"] = incarnation.Name,
+        ["description"] = incarnation.Description,
+        ["mode"] = $"{incarnation.Mode}",
+        ["health"] = incarnation.State == IncarnationState.Down ? "out"
+            : incarnation.State != IncarnationState.Up ? "joining"
+            : !node.CanReach(incarnation) ? "not heard"
             : findings.Any(f => f.IsFault) ? "fault"
             : findings.Any() ? "warning"
             : "up",
-        ["note"] = life.State == LifeState.Out ? life.Why : string.Join(' ', findings.Select(f => f.Text)),
-        ["zone"] = life.Zone,
-        ["drains"] = life.State != LifeState.In || life.EmptyBy is null ? "" : life.EmptyBy == Drains.ByChecker ? "by a checker" : Shown.Time(life.EmptyBy),
+        ["note"] = incarnation.State == IncarnationState.Down ? incarnation.DownReason : string.Join(' ', findings.Select(f => f.Text)),
+        ["zone"] = incarnation.Zone,
+        ["drains"] = incarnation.State != IncarnationState.Up || incarnation.DrainBy is null ? "" : incarnation.DrainBy == Drains.ByChecker ? "by a checker" : Shown.Time(incarnation.DrainBy),
     };
 
     private JsonObject Row(SingletonStatus status, Home? home)
     {
-        var (row, roster) = (sources.Controllers.Host!.Rows.FirstOrDefault(r => r.Name == status.Name) ?? new ControllerRow(status.Name), node.Life!.Roster);
-        var runs = roster.Find(row.Life) is { State: LifeState.In };
-        var waits = !runs && sources.Controllers.Setups.First(s => s.Plan.Name == status.Name).Plan.WaitsForItsNode(row, roster);
-        if (!runs || home?.Life != row.Life) home = null;
+        var (row, snapshot) = (sources.Controllers.Host!.Rows.FirstOrDefault(r => r.Name == status.Name) ?? new ControllerRow(status.Name), node.Membership!.Snapshot);
+        var runs = snapshot.Find(row.IncarnationId) is { State: IncarnationState.Up };
+        var waits = !runs && sources.Controllers.Setups.First(s => s.Plan.Name == status.Name).Plan.WaitsForItsNode(row, snapshot);
+        if (!runs || home?.IncarnationId != row.IncarnationId) home = null;
         return new()
         {
             ["name"] = status.Name,

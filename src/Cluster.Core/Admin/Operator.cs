@@ -11,7 +11,7 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
 {
     private static readonly string[] Overview = ["nodes", "usage", "conferences", "jobs", "feed", "events", "settings", "audit"];
 
-    public string ClusterId => node.Life?.Roster.Cluster ?? "";
+    public string ClusterId => node.Membership?.Snapshot.Cluster ?? "";
 
     public async Task<JsonObject> ViewAsync(string view, Asked asked)
     {
@@ -19,7 +19,7 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
         var isAll = view is "overview" or "bundle";
         try
         {
-            if ((node.Life is null ? node.WaitsFor ?? "this node starts" : node.Life.StoreFault) is { } fault) throw new StoreUnavailableException(fault, null);
+            if ((node.Membership is null ? node.WaitsFor ?? "this node starts" : node.Membership.StoreFault) is { } fault) throw new StoreUnavailableException(fault, null);
             foreach (var part in isAll ? Overview : [view]) Add(await node.AdminLine.ReadAsync(db => new Views(node, sources, db, asked).OfAsync(part)).ConfigureAwait(false));
         }
         catch (StoreUnavailableException away) when (isAll || view == "nodes")
@@ -49,7 +49,7 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
 
     public async Task<Outcome> ActAsync(string who, string action, Asked asked)
     {
-        if (node.Life is { } life) await life.LookAsync().ConfigureAwait(false); // It may name a node that has just come.
+        if (node.Membership is { } membership) await membership.RefreshAsync().ConfigureAwait(false); // It may name a node that has just come.
         var (what, act) = actions.Read(action, asked);
         return await audit.RunAsync(who, what, act, outcome => outcome).ConfigureAwait(false);
     }

@@ -18,7 +18,7 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
     private readonly string _find = asked["find"].Length == 0 ? "" : NameForm.Of(asked["find"]);
 
     private readonly string _node = asked["node"].Length == 0 ? ""
-        : node.Life!.Roster.Lives.FirstOrDefault(l => l.Name.Equals(asked["node"], StringComparison.OrdinalIgnoreCase))?.Name ?? throw new ArgumentException($"There is no node {asked["node"]}.");
+        : node.Membership!.Snapshot.Incarnations.FirstOrDefault(row => row.Name.Equals(asked["node"], StringComparison.OrdinalIgnoreCase))?.Name ?? throw new ArgumentException($"There is no node {asked["node"]}.");
 
     /// <summary>Those with members. Who talks to whom in private is no operator's business, so conversations are left out.</summary>
     public async Task<JsonObject> RoomsAsync()
@@ -65,12 +65,12 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
             ["next"] = page.Count > most ? page[most - 1].Conference : "",
         };
 
-        Home HomeOf(MediaRoom room) => new(room.Conference, room.Node, room.Life, room.Reason, homes.GetValueOrDefault(room.Conference)?.Before ?? "", room.PlacedAt);
+        Home HomeOf(MediaRoom room) => new(room.Conference, room.Node, room.IncarnationId, room.Reason, homes.GetValueOrDefault(room.Conference)?.Before ?? "", room.PlacedAt);
     }
 
     private bool IsAsked(Home? home) => _node.Length == 0 || (IsThere(home) && home!.Node == _node);
 
-    private bool IsThere(Home? home) => home is not null && node.Life!.Roster.Find(home.Life) is { State: LifeState.In };
+    private bool IsThere(Home? home) => home is not null && node.Membership!.Snapshot.Find(home.IncarnationId) is { State: IncarnationState.Up };
 
     private JsonObject With(Home? home, JsonObject row)
     {

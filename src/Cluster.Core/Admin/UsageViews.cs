@@ -19,12 +19,12 @@ internal sealed class UsageViews(NodeState node, StoreSession db)
 
     public async Task<JsonObject> NowAsync()
     {
-        var newest = (await _table.ReadAsync(FreshFor).ConfigureAwait(false)).GroupBy(sample => sample.Life).ToDictionary(all => all.Key, all => all.Last());
+        var newest = (await _table.ReadAsync(FreshFor).ConfigureAwait(false)).GroupBy(sample => sample.IncarnationId).ToDictionary(all => all.Key, all => all.Last());
         var backup = await BackupFolder.LastAsync(node.Store, db).ConfigureAwait(false);
         return new()
         {
             ["usage"] = Shown.Table(
-                node.Roster.In.OrderBy(life => life.Name, StringComparer.Ordinal), life => Row(life.Name, newest.GetValueOrDefault(life.Id))),
+                node.Snapshot.Members.OrderBy(incarnation => incarnation.Name, StringComparer.Ordinal), incarnation => Row(incarnation.Name, newest.GetValueOrDefault(incarnation.Id))),
             ["backup"] = Shown.Table(backup is null ? [] : (LastBackup[])[backup], last => new() { ["at"] = Shown.Time(last.At), ["folder"] = last.Folder }),
         };
     }

@@ -62,7 +62,7 @@ internal sealed class Views(NodeState node, AdminSources sources, StoreSession d
     {
         if (asked["id"].Length > 0)
             return new() { ["jobs"] = Shown.Table([await ledger.FindAsync(asked.Id("id")).ConfigureAwait(false) ?? throw new ArgumentException($"There is no job {asked["id"]}.")], Row) };
-        var (counts, jobs, roster) = (new JsonObject(), new List<Job>(), node.Life!.Roster);
+        var (counts, jobs, snapshot) = (new JsonObject(), new List<Job>(), node.Membership!.Snapshot);
         JobState[] states = asked["state"].Length > 0 ? [asked.Choice<JobState>("state")] : [JobState.Running, JobState.Queued, JobState.Failed, JobState.Done, JobState.Cancelled];
         foreach (var state in states)
         {
@@ -73,7 +73,7 @@ internal sealed class Views(NodeState node, AdminSources sources, StoreSession d
         {
             ["queue"] = new JsonArray(counts),
             ["kinds"] = Shown.Table(
-                await new JobKindTable(node.Store, db).ReadAsync(roster).ConfigureAwait(false),
+                await new JobKindTable(node.Store, db).ReadAsync(snapshot).ConfigureAwait(false),
                 kind => new() { ["kind"] = kind.Name, ["nodes"] = kind.Takers.Count, ["meanMs"] = Math.Round(kind.MeanMs) }),
             ["jobs"] = Shown.Table(jobs, Row),
         };

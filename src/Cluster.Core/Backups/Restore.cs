@@ -26,7 +26,7 @@ internal static class Restore
     private static async Task IntoFileAsync(Backup backup, StoreAddress store, CancellationToken cancel)
     {
         var file = new SqliteConnectionStringBuilder(store.ConnectionString).DataSource;
-        if (LifeSigns.AnyRunsOnFile(store)) throw Runs(store);
+        if (LivenessCheck.AnyRunsOnFile(store)) throw Runs(store);
         // A log that is left would be played into the new file.
         if (Array.Find([file, $"{file}-wal", $"{file}-shm", $"{file}-journal"], Path.Exists) is { } taken)
             throw new BackupException($"{taken} already exists and will not be overwritten. Move {file}* elsewhere, or name another file.");
@@ -37,7 +37,7 @@ internal static class Restore
             var own = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
             if (!OperatingSystem.IsWindows()) own.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
             using (Stream from = File.OpenRead(backup.Copy), to = File.Open(begun, own)) await from.CopyToAsync(to, cancel).ConfigureAwait(false);
-            using (var target = await WholeStore.OfFileAsync(begun, writes: true).ConfigureAwait(false)) await EndLivesAsync(target).ConfigureAwait(false);
+            using (var target = await WholeStore.OfFileAsync(begun, writes: true).ConfigureAwait(false)) await EndIncarnationsAsync(target).ConfigureAwait(false);
             BackupShelf.Flush(begun);
             File.Move(begun, file);
         }
@@ -73,7 +73,7 @@ internal static class Restore
         await target.Db.RunAsync($"BEGIN; DROP TABLE IF EXISTS {store.Table(StorePreparation.HalfRestored)}").ConfigureAwait(false);
         var leftOut = backup.IsPostgres ? [] : await SqliteToPostgres.CopyAsync(backup.Copy, target, schema).ConfigureAwait(false);
         await target.ExpectAsync(backup.Manifest.Rows.Where(table => !leftOut.Contains(table.Key))).ConfigureAwait(false);
-        await EndLivesAsync(target).ConfigureAwait(false);
+        await EndIncarnationsAsync(target).ConfigureAwait(false);
         await target.Db.RunAsync($"ANALYZE {store.Table(JournalSchema.Journal)}; COMMIT").ConfigureAwait(false);
         return leftOut;
     }
@@ -81,8 +81,8 @@ internal static class Restore
     private static async Task RefuseTakenAsync(WholeStore target)
     {
         var (store, tables) = (target.Address, await target.TablesAsync().ConfigureAwait(false));
-        foreach (var life in tables.Contains("ac_life") ? await target.Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}").ConfigureAwait(false) : [])
-            if (await LifeSigns.HoldsLockAsync(target.Db, store, life).ConfigureAwait(false)) throw Runs(store);
+        foreach (var incarnationId in tables.Contains("ac_life") ? await target.Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}").ConfigureAwait(false) : [])
+            if (await LivenessCheck.HoldsLockAsync(target.Db, store, incarnationId).ConfigureAwait(false)) throw Runs(store);
         if (tables.Any(table => table != StorePreparation.HalfRestored))
             throw new BackupException(
                 $"{StoreLocation.Describe(store)} has tables, which will not be overwritten. Name another database, or run: " +
@@ -90,7 +90,7 @@ internal static class Restore
     }
 
     /// <summary>Nobody need wait for those who ran when the backup was made.</summary>
-    private static async Task EndLivesAsync(WholeStore target)
+    private static async Task EndIncarnationsAsync(WholeStore target)
     {
         var store = target.Address;
         await target.Db.RunAsync($"UPDATE {store.Table("ac_life")} SET state = 'Out', why = 'the store was restored' WHERE state <> 'Out'").ConfigureAwait(false);

@@ -22,7 +22,7 @@ internal sealed class ChatFeature(NodeState node, RoomServices rooms) : RoomKind
         return Task.CompletedTask;
     }
 
-    public override Task RegionsStartedAsync(NodeContext context, NodeLife life)
+    public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
         if (Plan is not null) Rooms.Journal.Files.KeepTidy();
         return Task.CompletedTask;

@@ -156,7 +156,7 @@ internal sealed partial class ChatHost
         var (kind, why) = call.Trouble is { } trouble ? (trouble.Kind, trouble.Text)
             : _life is null ? (HostFailure.Unavailable, "This node is no member yet.")
             : WithoutHosts((call.Message as IRoomMessage)?.Room) is { } nobody ? (HostFailure.Unavailable, nobody)
-            : _node.State == HostState.StoreAway ? (HostFailure.StoreUnavailable, "The database is unavailable.")
+            : _node.State == HostState.StoreUnavailable ? (HostFailure.StoreUnavailable, "The database is unavailable.")
             : (HostFailure.Timeout, $"{call.Target} did not answer.");
         var hint = StoreErrors.AdviceOn($"{why} {_node.StoreFault}");
         call.Fail(kind, $"{why.TrimEnd('.')}. {givenUp}; the call may have taken effect.{hint}");

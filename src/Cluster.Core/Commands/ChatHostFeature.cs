@@ -26,10 +26,10 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
         Host.WithoutHosts = room => (room is null ? presence : ConferenceKey.Is(room) ? conferences : (RegionFeature)chat).WithoutHosts;
     }
 
-    public override void Joining(NodeContext context, NodeLife life)
+    public override void Joining(NodeContext context, MembershipAgent membership)
     {
         ClientSessions.Serve(context.System, node, _transports);
-        life.StoreWentBack += Host.StoreWentBack;
+        membership.StoreLostCommits += Host.StoreWentBack;
     }
 
     public override Task StartRegionsAsync(NodeContext context)

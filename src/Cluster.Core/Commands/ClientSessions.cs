@@ -39,21 +39,21 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
 
     private async Task<DisconnectResult> OrderAsync(string actor, string order, CancellationToken cancel)
     {
-        if (node.Life is not { Joined.IsCompleted: true } life) return new DisconnectResult(0, [node.Name]);
-        await life.LookAsync().WaitAsync(cancel).ConfigureAwait(false); // A member may have joined since the last look.
-        var members = life.Roster.In.Where(node.IsParticipant).ToList();
-        var closed = await Task.WhenAll(members.Select(member => AskAsync(life, member, actor, order, cancel))).ConfigureAwait(false);
+        if (node.Membership is not { Joined.IsCompleted: true } membership) return new DisconnectResult(0, [node.Name]);
+        await membership.RefreshAsync().WaitAsync(cancel).ConfigureAwait(false); // A member may have joined since the last look.
+        var members = membership.Snapshot.Members.Where(node.IsParticipant).ToList();
+        var closed = await Task.WhenAll(members.Select(member => AskAsync(membership, member, actor, order, cancel))).ConfigureAwait(false);
         return new DisconnectResult(closed.Sum() ?? 0, [.. members.Where((_, i) => closed[i] is null).Select(member => member.Name)]);
     }
 
     /// <returns>What the member has counted; null without its answer.</returns>
-    private async Task<int?> AskAsync(NodeLife life, Life member, string actor, string order, CancellationToken cancel)
+    private async Task<int?> AskAsync(MembershipAgent membership, Incarnation member, string actor, string order, CancellationToken cancel)
     {
         // The order or its answer may be lost. Earlier asks stay open, because a slow policy makes the answer late.
         List<Task<int>> asked = [];
         for (var since = Stopwatch.GetTimestamp(); askTimeout - Stopwatch.GetElapsedTime(since) is { Ticks: > 0 } left;)
         {
-            if (life.Roster.Find(member.Id) is not { State: LifeState.In }) return 0; // A node that is downed closes all its connections.
+            if (membership.Snapshot.Find(member.Id) is not { State: IncarnationState.Up }) return 0; // A node that is downed closes all its connections.
             asked.Add(node.System!.ActorSelection($"{member.Address}/user/{actor}").Ask<int>(order, left, cancel));
             await ((Task)Task.WhenAny(asked).WaitAsync(AskAgainAfter, cancel)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             cancel.ThrowIfCancellationRequested();

@@ -121,7 +121,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 break;
             case { Node: { } node } decision:
                 _refusedPause = RefusedPause;
-                Act(new ConferenceCommand.Place(new MediaPlace(node, decision.Life, decision.Reason)));
+                Act(new ConferenceCommand.Place(new MediaPlace(node, decision.IncarnationId, decision.Reason)));
                 break;
             case { Reason: Released }:
                 Act(new ConferenceCommand.Place(MediaPlace.None));

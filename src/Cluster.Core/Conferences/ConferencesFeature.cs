@@ -32,12 +32,12 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
 
     public override IRoomRules? NewRules(string key) => ConferenceKey.Is(key) ? new Conference() : null;
 
-    public override Task RegionsStartedAsync(NodeContext context, NodeLife life)
+    public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
         if (Plan is not null && context.Services.GetService<IMediaServer>() is { } server and not JanusMediaServer { IsOn: false }
             && context.Services.GetService<IMediaRooms>() is { } places)
         {
-            ServeMedia(context, life, server, places);
+            ServeMedia(context, membership, server, places);
         }
         return Task.CompletedTask;
     }
@@ -52,10 +52,10 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
         return ConferenceRegion.StartAsync(context.System, plan, Rooms.Settings, Rooms.Owners, ShardRegions.NewPlacement(Node), media);
     }
 
-    private void ServeMedia(NodeContext context, NodeLife life, IMediaServer server, IMediaRooms places)
+    private void ServeMedia(NodeContext context, MembershipAgent membership, IMediaServer server, IMediaRooms places)
     {
         var log = context.Services.GetRequiredService<ILogger<MediaKeeper>>();
-        var keeper = _media = new MediaKeeper(server, places, Rooms.Host, tell, life.Self.Id, () => life.Roster.Find(life.Self.Id)?.FreeBy, log);
+        var keeper = _media = new MediaKeeper(server, places, Rooms.Host, tell, membership.Self.Id, () => membership.Snapshot.Find(membership.Self.Id)?.FreeBy, log);
         context.System.ActorOf(Props.Create(() => new MediaKeeperActor(keeper)), MediaKeeperActor.Name);
         CoordinatedShutdown.Get(context.System).AddTask(CoordinatedShutdown.PhaseServiceStop, "actorcluster-media-stop", async () =>
         {

@@ -25,20 +25,20 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
     /// <summary>Null before the node looks for the others.</summary>
     public ShardCensus? Shards { get; private set; }
 
-    public override void Joining(NodeContext context, NodeLife life) => Shards = new ShardCensus(context.System);
+    public override void Joining(NodeContext context, MembershipAgent membership) => Shards = new ShardCensus(context.System);
 
-    public override Task RegionsStartedAsync(NodeContext context, NodeLife life)
+    public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
         ImmutableArray<string> ours = [.. regions.Select(region => region.Plan?.Name).OfType<string>()];
-        _diagnostics = new NodeDiagnostics(context.System, life, node.Store, ours, context.Warnings, context.Log)
+        _diagnostics = new NodeDiagnostics(context.System, membership, node.Store, ours, context.Warnings, context.Log)
         {
             Clock = node.Clock,
             Logged = context.Doubts,
             OnlyReports = !node.OwnsCluster,
         };
-        return _diagnostics.StartAsync(node.Times.ExaminedEvery);
+        return _diagnostics.StartAsync(node.Times.DiagnosticsInterval);
     }
 
-    public override void Serve(NodeContext context, NodeLife life) =>
+    public override void Serve(NodeContext context, MembershipAgent membership) =>
         node.Meters.Show("node.findings", "finding", "Faults and warnings of the diagnostics.", () => Findings.Length);
 }

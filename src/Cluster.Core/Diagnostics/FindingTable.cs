@@ -17,20 +17,20 @@ internal static class FindingTable
         store.IsPostgres ? [$"ALTER TABLE {store.Table(Name)} REPLICA IDENTITY FULL"] : [];
 
     /// <summary>In place of what this life has said before.</summary>
-    public static async Task<bool> WriteAsync(StoreSession db, StoreAddress store, long life, IEnumerable<Finding> findings)
+    public static async Task<bool> WriteAsync(StoreSession db, StoreAddress store, long incarnationId, IEnumerable<Finding> findings)
     {
         await db.RunAllAsync(
         [
-            new($"DELETE FROM {store.Table(Name)} WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')", ("life", life)),
+            new($"DELETE FROM {store.Table(Name)} WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')", ("life", incarnationId)),
             .. findings.Select(f => new StoreStatement(
-                $"INSERT INTO {store.Table(Name)} VALUES(@life, @kind, @fault, @said)", ("life", life), ("kind", f.Kind), ("fault", f.IsFault ? 1 : 0), ("said", f.Text.Replace('\0', ' ')))),
+                $"INSERT INTO {store.Table(Name)} VALUES(@life, @kind, @fault, @said)", ("life", incarnationId), ("kind", f.Kind), ("fault", f.IsFault ? 1 : 0), ("said", f.Text.Replace('\0', ' ')))),
         ]).ConfigureAwait(false);
         return true;
     }
 
-    public static async Task<ILookup<long, Finding>> ByLifeAsync(StoreSession db, StoreAddress store) =>
-        (await db.ReadAsync(row => (Life: row.GetInt64(3), Found: Read(row)), $"SELECT kind, is_fault, said, life FROM {store.Table(Name)}").ConfigureAwait(false))
-        .ToLookup(f => f.Life, f => f.Found);
+    public static async Task<ILookup<long, Finding>> ByIncarnationAsync(StoreSession db, StoreAddress store) =>
+        (await db.ReadAsync(row => (IncarnationId: row.GetInt64(3), Found: Read(row)), $"SELECT kind, is_fault, said, life FROM {store.Table(Name)}").ConfigureAwait(false))
+        .ToLookup(f => f.IncarnationId, f => f.Found);
 
     /// <summary>Of members, each once.</summary>
     public static Task<List<Finding>> ReadAsync(StoreSession db, StoreAddress store) => db.ReadAsync(

@@ -11,13 +11,13 @@ namespace ActorCluster.Diagnostics;
 
 /// <summary>Examines a node for as long as it lives, says what it finds, and ends a life that nothing else can mend.</summary>
 /// <param name="system">Of the node.</param>
-/// <param name="life">Its life, which is in.</param>
+/// <param name="membership">Its life, which is in.</param>
 /// <param name="store">Its store.</param>
 /// <param name="ownTypes">Regions that every node has. Those of the program may lack a coordinator for reasons that no new start mends.</param>
 /// <param name="warnings">Those of its features.</param>
 /// <param name="log">Told each finding once.</param>
 internal sealed class NodeDiagnostics(
-    ActorSystem system, NodeLife life, StoreAddress store, ImmutableArray<string> ownTypes, Func<IEnumerable<string>> warnings, ILogger log)
+    ActorSystem system, MembershipAgent membership, StoreAddress store, ImmutableArray<string> ownTypes, Func<IEnumerable<string>> warnings, ILogger log)
 {
     /// <summary>In rounds without a coordinator. The oldest, which should have it, begins anew first: that may mend all others.</summary>
     private const int ToldAfter = 2, OldestAnewAfter = 3, AnewAfter = 6;
@@ -45,7 +45,7 @@ internal sealed class NodeDiagnostics(
     public ImmutableArray<Finding> Findings => [.. OfWrites.Union(_found.Where(f => f.Kind != Finding.WritesFail)).OrderByDescending(f => f.IsFault)];
 
     /// <summary>While the database does not answer at all, the node says that instead.</summary>
-    private IEnumerable<Finding> OfWrites => life.StoreFault is null ? store.Health.Findings() : [];
+    private IEnumerable<Finding> OfWrites => membership.StoreFault is null ? store.Health.Findings() : [];
 
     /// <summary>Nothing keeps two owners from writing: rooms must write nothing.</summary>
     public bool IsUnfenced => _ofStore.Exists(static f => f.IsFault);
@@ -56,11 +56,11 @@ internal sealed class NodeDiagnostics(
         await ConcludeAsync([]).ConfigureAwait(false);
         _ = Task.Run(async () =>
         {
-            while (await Task.WhenAny(life.Ended, system.WhenTerminated, Task.Delay(every, Clock)).ConfigureAwait(false) is var first
-                && first != life.Ended && first != system.WhenTerminated)
+            while (await Task.WhenAny(membership.Ended, system.WhenTerminated, Task.Delay(every, Clock)).ConfigureAwait(false) is var first
+                && first != membership.Ended && first != system.WhenTerminated)
             {
                 try { await ConcludeAsync(await OfRegionsAsync().ConfigureAwait(false)).ConfigureAwait(false); }
-                catch (Exception cause) { if (!life.Ended.IsCompleted) log.NotExamined(cause.Message); }
+                catch (Exception cause) { if (!membership.Ended.IsCompleted) log.NotExamined(cause.Message); }
             }
         });
     }
@@ -78,14 +78,14 @@ internal sealed class NodeDiagnostics(
         if (ofNode.SequenceEqual(_written)) return;
         try
         {
-            await line.WriteAsync(db => FindingTable.WriteAsync(db, store, life.Self.Id, ofNode)).ConfigureAwait(false);
+            await line.WriteAsync(db => FindingTable.WriteAsync(db, store, membership.Self.Id, ofNode)).ConfigureAwait(false);
             _written = ofNode;
             _failedWrites = 0;
         }
         catch (StoreUnavailableException failed)
         {
             // The next round tries again. An outage is reported elsewhere, and one failure may be the start of one.
-            if (life.StoreFault is null && ++_failedWrites == 2) log.FindingsNotStored(failed.Message);
+            if (membership.StoreFault is null && ++_failedWrites == 2) log.FindingsNotStored(failed.Message);
         }
     }
 
@@ -99,8 +99,8 @@ internal sealed class NodeDiagnostics(
 
     private async Task<List<Finding>> OfRegionsAsync()
     {
-        var members = life.Roster.In.ToList();
-        var isOldest = members.FirstOrDefault()?.Id == life.Self.Id;
+        var members = membership.Snapshot.Members.ToList();
+        var isOldest = members.FirstOrDefault()?.Id == membership.Self.Id;
         var orphans = await _regions.WithoutCoordinatorAsync(IsChecked).ConfigureAwait(false);
         var twins = isOldest && members.Count > 1 && !OnlyReports ? await _regions.TwinsAsync(members).ConfigureAwait(false) : [];
         var forgetting = await _regions.ForgettingAsync().ConfigureAwait(false);
@@ -118,8 +118,8 @@ internal sealed class NodeDiagnostics(
         // Nobody knows which of the two is right.
         foreach (var member in members.Where(m => lasting.Exists(t => t.Key.IsSameShard && (t.Key.First == m.Id || t.Key.Second == m.Id))).Reverse())
         {
-            if (member.Id == life.Self.Id) BeginAnew(OutReasons.Words(OutReason.Twin));
-            else await life.Place.DeclareOutAsync(member, OutReason.Twin).ConfigureAwait(false);
+            if (member.Id == membership.Self.Id) BeginAnew(DownReasons.Text(DownReason.DuplicateShard));
+            else await membership.Table.DownAsync(member, DownReason.DuplicateShard).ConfigureAwait(false);
         }
         return [.. forgetting, .. _orphans.Where(o => o.Value >= ToldAfter).Select(o => Orphan(o.Key)), .. lasting.Select(t => AliveTwice(t.Key, members))];
     }
@@ -127,19 +127,19 @@ internal sealed class NodeDiagnostics(
     private bool IsChecked(string type) => !OnlyReports || ownTypes.Contains(type);
 
     /// <summary>While members come, go or are not heard, regions are in disorder for reasons that pass.</summary>
-    private bool IsCalm(List<Life> members) =>
-        life.StoreFault is null && Cluster.Get(system).State is { Unreachable.IsEmpty: true } state
+    private bool IsCalm(List<Incarnation> members) =>
+        membership.StoreFault is null && Cluster.Get(system).State is { Unreachable.IsEmpty: true } state
         && state.Members.All(m => m.Status == MemberStatus.Up)
-        && (OnlyReports || (state.Members.Count == members.Count && state.Members.All(m => members.Exists(l => l.Is(m.UniqueAddress)))));
+        && (OnlyReports || (state.Members.Count == members.Count && state.Members.All(m => members.Exists(row => row.Is(m.UniqueAddress)))));
 
-    private Finding Orphan(string type) => new(Finding.NoCoordinator, ownTypes.Contains(type), $"The region {type} on {life.Self.Name} finds no coordinator, so no shard of it opens. "
+    private Finding Orphan(string type) => new(Finding.NoCoordinator, ownTypes.Contains(type), $"The region {type} on {membership.Self.Name} finds no coordinator, so no shard of it opens. "
         + (OnlyReports ? "The oldest member of its role must host it. If that one runs an older build, use a role that only updated nodes have."
         : ownTypes.Contains(type) ? "The node restarts if that lasts." : "Start the region on every node of its role; if it is there, restart the oldest of them."));
 
     /// <remarks>Names no entity: the status is open to everybody, and the names of rooms are not.</remarks>
-    private static Finding AliveTwice(RegionChecks.Twin twin, List<Life> members) => new(Finding.AliveTwice, IsFault: true,
+    private static Finding AliveTwice(RegionChecks.Twin twin, List<Incarnation> members) => new(Finding.AliveTwice, IsFault: true,
         $"Entities of {twin.Type} are alive twice, on {members.Find(m => m.Id == twin.First)!.Name} and on {members.Find(m => m.Id == twin.Second)!.Name}. "
         + (twin.IsSameShard ? "Both nodes restart." : "Nodes put them into different shards: give all the same extractor and number of shards."));
 
-    private void BeginAnew(string why) => life.End(new NodeEnd(ExitCodes.Invariant, why, BeginsAnew: true));
+    private void BeginAnew(string why) => membership.End(new NodeEnd(ExitCodes.Invariant, why, Restarts: true));
 }

@@ -22,18 +22,18 @@ internal sealed class RegionChecks(ActorSystem system)
     }
 
     /// <summary>Entities that two members have. Each is asked itself: a coordinator knows only what should be. One that has just moved may be among them.</summary>
-    public async Task<HashSet<Twin>> TwinsAsync(IReadOnlyList<Life> members)
+    public async Task<HashSet<Twin>> TwinsAsync(IReadOnlyList<Incarnation> members)
     {
         var twins = new HashSet<Twin>();
         foreach (var type in _sharding.ShardTypeNames)
         {
             var path = _sharding.ShardRegion(type).Path.ToStringWithoutAddress();
             var states = await Task.WhenAll(members.Select(m => AskAsync<CurrentShardRegionState>(system.ActorSelection(m.Address + path), GetShardRegionState.Instance))).ConfigureAwait(false);
-            var homes = new Dictionary<string, (long Life, string Shard)>(StringComparer.Ordinal);
+            var homes = new Dictionary<string, (long IncarnationId, string Shard)>(StringComparer.Ordinal);
             foreach (var (member, shard) in members.SelectMany((m, i) => states[i]?.Shards.Select(shard => (m, shard)) ?? []))
             {
                 foreach (var entity in shard.EntityIds)
-                    if (!homes.TryAdd(entity, (member.Id, shard.ShardId))) twins.Add(new Twin(type, entity, homes[entity].Life, member.Id, homes[entity].Shard == shard.ShardId));
+                    if (!homes.TryAdd(entity, (member.Id, shard.ShardId))) twins.Add(new Twin(type, entity, homes[entity].IncarnationId, member.Id, homes[entity].Shard == shard.ShardId));
             }
         }
         return twins;

@@ -31,14 +31,14 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override void Serve(NodeContext context, NodeLife life)
+    public override void Serve(NodeContext context, MembershipAgent membership)
     {
         node.Meters.ShowGauge("disk.free", "By", "Free space on the disk of the SQLite file, or else of the data folder.", () => FreeDiskBytes());
         node.Meters.ShowGauge("backup.age", "s", "The age of the cluster's last backup.", () => (node.Clock.GetUtcNow() - _backup?.At)?.TotalSeconds);
-        context.WhileServing.Start(stop => SampleAsync(life, stop), context.Log);
+        context.WhileServing.Start(stop => SampleAsync(membership, stop), context.Log);
     }
 
-    private async Task SampleAsync(NodeLife life, CancellationToken stop)
+    private async Task SampleAsync(MembershipAgent membership, CancellationToken stop)
     {
         var before = Counters();
         for (var pause = FirstAfter; ; pause = Every)
@@ -48,7 +48,7 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
             var seconds = node.Clock.GetElapsedTime(before.At, now.At).TotalSeconds;
             var sample = new UsageSample(node.Name, Version)
             {
-                Life = life.Self.Id,
+                IncarnationId = membership.Self.Id,
                 Uptime = node.Clock.GetElapsedTime(_began),
                 Connections = node.Meters.Connections(),
                 MessagesPerSecond = (now.Messages - before.Messages) / seconds,
@@ -58,7 +58,7 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
                 FreeDiskBytes = FreeDiskBytes(),
             };
             before = now;
-            if (life.StoreFault is null) await WriteAsync(sample).WaitAsync(stop).ConfigureAwait(false);
+            if (membership.StoreFault is null) await WriteAsync(sample).WaitAsync(stop).ConfigureAwait(false);
         }
     }
 

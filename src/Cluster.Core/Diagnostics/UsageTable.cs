@@ -6,7 +6,7 @@ namespace ActorCluster.Diagnostics;
 /// <summary>What a node did and used since its sample before.</summary>
 internal sealed record UsageSample(string Node, string Version)
 {
-    public long Life { get; init; }
+    public long IncarnationId { get; init; }
 
     /// <summary>By the database's clock, in milliseconds since 1970.</summary>
     public long At { get; init; }
@@ -60,7 +60,7 @@ internal sealed class UsageTable(StoreAddress store, StoreSession db)
             INSERT INTO {_table}({Columns})
             VALUES(@node, @version, @life, {store.Sql.NowMs}, @uptime, @connections, @messages, @p50, @p99, @cpu, @memory, @disk) ON CONFLICT DO NOTHING
             """,
-            ("node", sample.Node), ("version", sample.Version), ("life", sample.Life), ("uptime", (long)sample.Uptime.TotalMilliseconds),
+            ("node", sample.Node), ("version", sample.Version), ("life", sample.IncarnationId), ("uptime", (long)sample.Uptime.TotalMilliseconds),
             ("connections", sample.Connections), ("messages", (long)Math.Round(1_000 * sample.MessagesPerSecond)),
             ("p50", (long?)sample.Latency?.P50.TotalMicroseconds ?? -1), ("p99", (long?)sample.Latency?.P99.TotalMicroseconds ?? -1),
             ("cpu", (long)Math.Round(1_000 * sample.Cpu)), ("memory", sample.MemoryBytes), ("disk", sample.FreeDiskBytes ?? -1)),
@@ -75,7 +75,7 @@ internal sealed class UsageTable(StoreAddress store, StoreSession db)
 
     private static UsageSample Read(DbDataReader row) => new(row.GetString(0), row.GetString(1))
     {
-        Life = row.GetInt64(2),
+        IncarnationId = row.GetInt64(2),
         At = row.GetInt64(3),
         Uptime = TimeSpan.FromMilliseconds(row.GetInt64(4)),
         Connections = row.GetInt64(5),

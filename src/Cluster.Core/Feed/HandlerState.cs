@@ -6,9 +6,9 @@ namespace ActorCluster.Feed;
 
 /// <summary>What the database says of a feed handler that is in use.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="Life">The node incarnation that holds its controller; 0 for none.</param>
+/// <param name="IncarnationId">The node incarnation that holds its controller; 0 for none.</param>
 /// <param name="Since">When the first row after its cursor was written; null if there is none.</param>
-internal sealed record HandlerState(string Name, long Life, DateTimeOffset? Since)
+internal sealed record HandlerState(string Name, long IncarnationId, DateTimeOffset? Since)
 {
     public static Task<List<HandlerState>> ReadAllAsync(StoreSession db, StoreAddress store) => db.ReadAsync(
         row => new HandlerState(

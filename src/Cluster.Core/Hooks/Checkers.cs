@@ -31,15 +31,15 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> all, EventWri
     }
 
     /// <summary>An operator's order is never taken back here. A checker's is, also where no other node is left.</summary>
-    public async Task DrainAsync(NodeLife life, Drains drains, CancellationToken stop)
+    public async Task DrainAsync(MembershipAgent membership, Drains drains, CancellationToken stop)
     {
-        var isWanted = Draining.Any(c => c.Fault is not null) && life.Roster.HasTakerBeside(life.Self.Id);
-        var emptyBy = life.Roster.Find(life.Self.Id)?.EmptyBy;
-        if (emptyBy == (isWanted ? null : Drains.ByChecker)) await drains.OrderAsync(node, isWanted ? Drains.ByChecker : null, stop).ConfigureAwait(false);
+        var isWanted = Draining.Any(c => c.Fault is not null) && membership.Snapshot.HasOtherRoomHost(membership.Self.Id);
+        var emptyBy = membership.Snapshot.Find(membership.Self.Id)?.DrainBy;
+        if (emptyBy == (isWanted ? null : Drains.ByChecker)) await drains.RequestAsync(node, isWanted ? Drains.ByChecker : null, stop).ConfigureAwait(false);
     }
 
-    public Task RunAsync(NodeLife life, Drains drains, Action<string> leave, CancellationToken stop) =>
-        Task.WhenAll([.. all.Select(checker => WatchAsync(checker, leave, stop)), KeepDrainAsync(life, drains, stop)]);
+    public Task RunAsync(MembershipAgent membership, Drains drains, Action<string> leave, CancellationToken stop) =>
+        Task.WhenAll([.. all.Select(checker => WatchAsync(checker, leave, stop)), KeepDrainAsync(membership, drains, stop)]);
 
     private async Task WatchAsync(Checker checker, Action<string> leave, CancellationToken stop)
     {
@@ -52,9 +52,9 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> all, EventWri
         }
     }
 
-    private async Task KeepDrainAsync(NodeLife life, Drains drains, CancellationToken stop)
+    private async Task KeepDrainAsync(MembershipAgent membership, Drains drains, CancellationToken stop)
     {
-        for (; Draining.Any(); await Task.Delay(ActEvery, stop).ConfigureAwait(false)) await DrainAsync(life, drains, stop).ConfigureAwait(false);
+        for (; Draining.Any(); await Task.Delay(ActEvery, stop).ConfigureAwait(false)) await DrainAsync(membership, drains, stop).ConfigureAwait(false);
     }
 
     private void Tell(Checker checker) => chronicle.Tell(ClusterEvent.New(ClusterEvent.Checker, node, Words(checker, checker.Fault)));

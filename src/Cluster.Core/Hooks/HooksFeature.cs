@@ -48,11 +48,11 @@ internal sealed class HooksFeature : NodeFeature, IController
 
     public override Task BeforeJoiningAsync(NodeContext context) => _checkers.PassAsync(context.Waits, context.Stopping);
 
-    public override Task JoinedAsync(NodeContext context, NodeLife life) =>
-        _checkers.DrainAsync(life, new Drains(_node, TimeProvider.System), context.Stopping);
+    public override Task JoinedAsync(NodeContext context, MembershipAgent membership) =>
+        _checkers.DrainAsync(membership, new Drains(_node, TimeProvider.System), context.Stopping);
 
-    public override void Serve(NodeContext context, NodeLife life) =>
-        context.WhileServing.Start(stop => _checkers.RunAsync(life, new Drains(_node, TimeProvider.System), context.Restart, stop), context.Log);
+    public override void Serve(NodeContext context, MembershipAgent membership) =>
+        context.WhileServing.Start(stop => _checkers.RunAsync(membership, new Drains(_node, TimeProvider.System), context.Restart, stop), context.Log);
 
     public override Task StoppedAsync() => _hooks is null || IsSecondStart() ? Task.CompletedTask : _hooks.StopAsync();
 
@@ -60,7 +60,7 @@ internal sealed class HooksFeature : NodeFeature, IController
 
     /// <summary>The start was rejected while a node of the same name runs on this host, whose services the stop hook would end.</summary>
     private bool IsSecondStart() =>
-        _node.Life is { Ended: { IsCompleted: true, Result.ExitCode: ExitCodes.Refused } } life
-        && life.Roster.Lives.Any(other => other.State != LifeState.Out && other.Id != life.Self.Id && other.Name == life.Self.Name
-            && Address.Parse(other.Address).Host == Address.Parse(life.Self.Address).Host);
+        _node.Membership is { Ended: { IsCompleted: true, Result.ExitCode: ExitCodes.Refused } } membership
+        && membership.Snapshot.Incarnations.Any(other => other.State != IncarnationState.Down && other.Id != membership.Self.Id && other.Name == membership.Self.Name
+            && Address.Parse(other.Address).Host == Address.Parse(membership.Self.Address).Host);
 }

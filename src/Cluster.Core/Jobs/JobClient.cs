@@ -46,7 +46,7 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
     /// <summary>A call that comes before the node is in waits as one to a room does.</summary>
     private async Task<JobIntake> IntakeAsync(CancellationToken cancel)
     {
-        if (node.Life?.StoreFault is { } fault) throw new JobException($"The database is unavailable: {fault}", false);
+        if (node.Membership?.StoreFault is { } fault) throw new JobException($"The database is unavailable: {fault}", false);
         try { return await intake.WaitAsync(askTimeout, cancel).ConfigureAwait(false); }
         catch (TimeoutException) { throw new JobException(node.NotStarted ?? "This node is no member yet.", false); }
     }

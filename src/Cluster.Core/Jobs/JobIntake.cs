@@ -7,10 +7,10 @@ namespace ActorCluster.Jobs;
 
 /// <summary>Queues what is submitted at this node; all that waits goes into one commit. Thread-safe.</summary>
 /// <param name="line">To the ledger.</param>
-/// <param name="roster">For the cluster's settings.</param>
+/// <param name="snapshot">For the cluster's settings.</param>
 /// <param name="own">Kinds of this program, which the store may not know yet.</param>
 /// <param name="queued">Told after each commit.</param>
-internal sealed class JobIntake(StoreLine line, Func<Roster> roster, IEnumerable<string> own, Action queued)
+internal sealed class JobIntake(StoreLine line, Func<MembershipSnapshot> snapshot, IEnumerable<string> own, Action queued)
 {
     private const int WaitingMax = 20_000, CommitMax = 256;
 
@@ -58,9 +58,9 @@ internal sealed class JobIntake(StoreLine line, Func<Roster> roster, IEnumerable
 
     private async Task WriteAsync(StoreSession db, List<Wish> some)
     {
-        var (ledger, most) = (new JobTable(line.Store, db), roster().Live.Options.Jobs.QueueMax);
+        var (ledger, most) = (new JobTable(line.Store, db), snapshot().Live.Options.Jobs.QueueMax);
         if (!some.TrueForAll(wish => _kinds.Contains(wish.Job.Kind)))
-            _kinds.UnionWith((await new JobKindTable(line.Store, db).ReadAsync(roster()).ConfigureAwait(false)).Select(kind => kind.Name));
+            _kinds.UnionWith((await new JobKindTable(line.Store, db).ReadAsync(snapshot()).ConfigureAwait(false)).Select(kind => kind.Name));
         // Nobody is refused by an estimate.
         if (Stopwatch.GetElapsedTime(_countedAt) >= CountEvery || (_queued <= most && _queued + some.Count > most))
             (_queued, _countedAt) = (await ledger.CountAsync(JobState.Queued).ConfigureAwait(false), Stopwatch.GetTimestamp());

@@ -11,7 +11,7 @@ internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace =
 internal sealed record TakenJob(string Kind, JobRun Run, int Failures, string Trace);
 
 /// <summary>An attempt that runs, by the ledger's word.</summary>
-internal sealed record HeldJob(Guid Id, int Attempt, long Life, bool IsMember, double Progress);
+internal sealed record HeldJob(Guid Id, int Attempt, long IncarnationId, bool IsMember, double Progress);
 
 /// <summary>The rows of jobs. Only the life and attempt that a row names can end it, so a job is done once by record.</summary>
 internal sealed class JobTable(StoreAddress store, StoreSession db)
@@ -43,22 +43,22 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
         (await db.ReadAsync(_ => true, $"SELECT 1 {Due} LIMIT 1", ("kinds", store.Sql.List(kinds))).ConfigureAwait(false)).Count > 0;
 
     /// <summary>The oldest that are due; none for a life that is out.</summary>
-    public Task<List<TakenJob>> TakeAsync(Life life, IEnumerable<string> kinds, int most) => db.ReadAsync(
+    public Task<List<TakenJob>> TakeAsync(Incarnation incarnation, IEnumerable<string> kinds, int most) => db.ReadAsync(
         row => new TakenJob(
             row.GetString(1), new JobRun(Guid.Parse(row.GetString(0)), row.GetString(2)) { Attempt = row.GetInt32(3), DueAt = At(row, 4) }, row.GetInt32(5), row.GetString(6)),
         $"""
         UPDATE {_jobs} SET state = 'Running', since = {store.Sql.NowMs}, life = @life, node = @node, attempt = attempt + 1, progress = 0
         WHERE {Free($"SELECT id {Due} LIMIT {most}")} AND @life IN {_members} RETURNING id, kind, input, attempt, due, failures, trace
         """,
-        ("life", life.Id), ("node", life.Name), ("kinds", store.Sql.List(kinds)));
+        ("life", incarnation.Id), ("node", incarnation.Name), ("kinds", store.Sql.List(kinds)));
 
-    public Task EndAsync(long life, IEnumerable<(Guid Id, int Attempt, JobEnd End)> ended) => db.RunAllAsync(ended.Select(job => new StoreStatement(
+    public Task EndAsync(long incarnationId, IEnumerable<(Guid Id, int Attempt, JobEnd End)> ended) => db.RunAllAsync(ended.Select(job => new StoreStatement(
         $"UPDATE {_jobs} SET state = @state, since = {Since(job.End)}, said = @said, failures = failures + @failed, progress = @progress WHERE {OfAttempt}",
         ("state", $"{job.End.State}"), ("said", job.End.Text), ("failed", job.End.IsFailure ? 1 : 0), ("progress", job.End.State == JobState.Done ? 1.0 : 0.0),
-        ("id", $"{job.Id}"), ("attempt", job.Attempt), ("life", life))));
+        ("id", $"{job.Id}"), ("attempt", job.Attempt), ("life", incarnationId))));
 
-    public Task NoteProgressAsync(long life, IEnumerable<JobRun> runs) => db.RunAllAsync(runs.Select(run => new StoreStatement(
-        $"UPDATE {_jobs} SET progress = @progress WHERE {OfAttempt}", ("progress", run.Progress), ("id", $"{run.Id}"), ("attempt", run.Attempt), ("life", life))));
+    public Task NoteProgressAsync(long incarnationId, IEnumerable<JobRun> runs) => db.RunAllAsync(runs.Select(run => new StoreStatement(
+        $"UPDATE {_jobs} SET progress = @progress WHERE {OfAttempt}", ("progress", run.Progress), ("id", $"{run.Id}"), ("attempt", run.Attempt), ("life", incarnationId))));
 
     public Task<List<HeldJob>> HeldAsync() => db.ReadAsync(
         row => new HeldJob(Guid.Parse(row.GetString(0)), row.GetInt32(1), row.GetInt64(2), row.GetBoolean(3), row.GetDouble(4)),

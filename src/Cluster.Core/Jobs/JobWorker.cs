@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Jobs;
 
 /// <summary>Runs jobs on this node. One loop: a transaction records all that has ended and takes as many as <see cref="JobShare"/> allows.</summary>
-/// <param name="life">Of this node.</param>
+/// <param name="membership">Of this node.</param>
 /// <param name="line">To the ledger.</param>
 /// <param name="kinds">The program's classes, by name.</param>
 /// <param name="controller">The life that runs the controller; 0 for none.</param>
@@ -15,7 +15,7 @@ namespace ActorCluster.Jobs;
 /// <param name="meters">Told of each attempt.</param>
 /// <param name="clock">The node's.</param>
 internal sealed partial class JobWorker(
-    NodeLife life, StoreLine line, IReadOnlyDictionary<string, Type> kinds, Func<long> controller, IServiceProvider services, Meters meters, TimeProvider clock)
+    MembershipAgent membership, StoreLine line, IReadOnlyDictionary<string, Type> kinds, Func<long> controller, IServiceProvider services, Meters meters, TimeProvider clock)
 {
     /// <summary>With so many attempts that hang, the node takes no more jobs.</summary>
     private const int HungMax = 64;
@@ -36,7 +36,7 @@ internal sealed partial class JobWorker(
     private long _place;
 
     /// <summary>For the doctor; null for nothing.</summary>
-    public string? Warning => _hung.Count == 0 ? null : $"Jobs on {life.Self.Name} go on although they were told to stop. Have RunAsync heed its CancellationToken, and restart the node.";
+    public string? Warning => _hung.Count == 0 ? null : $"Jobs on {membership.Self.Name} go on although they were told to stop. Have RunAsync heed its CancellationToken, and restart the node.";
 
     public void Wake()
     {
@@ -49,12 +49,12 @@ internal sealed partial class JobWorker(
         for (var pause = LookEvery; !stop.IsCancellationRequested;)
         {
             await Task.Yield(); // To the end of the pool's queue: a loop that always has work would keep its thread from the node's heartbeats.
-            if (life.Roster.Find(life.Self.Id) is { State: LifeState.In } self && self.Place != _place)
+            if (membership.Snapshot.Find(membership.Self.Id) is { State: IncarnationState.Up } self && self.Ordinal != _place)
             {
-                _place = self.Place;
+                _place = self.Ordinal;
                 _isOffered = false; // Its offer may have been deleted while it was taken for gone.
             }
-            if (life.IsStranded) _attempts.ForEach(attempt => attempt.Stop()); // Others run them again.
+            if (membership.IsStranded) _attempts.ForEach(attempt => attempt.Stop()); // Others run them again.
             try
             {
                 // One question is all that a node asks while there are no jobs.
@@ -70,14 +70,14 @@ internal sealed partial class JobWorker(
         }
         _attempts.ForEach(attempt => attempt.Stop());
         await Task.WhenAll(_attempts.Select(attempt => attempt.Ended)).ConfigureAwait(false);
-        while (life.StoreFault is null && _attempts.Count > 0) await TurnAsync([]).ConfigureAwait(false);
+        while (membership.StoreFault is null && _attempts.Count > 0) await TurnAsync([]).ConfigureAwait(false);
     }
 
     /// <summary>Kinds by how many jobs may run here for one more of them to begin.</summary>
     private List<IGrouping<int, string>> Wanted()
     {
-        var share = new JobShare(life.Roster.Live.Options.Jobs, controller(), _onController);
-        return [.. _kinds.GroupBy(kind => share.Of(life.Self.Id, kind), kind => kind.Name).OrderBy(some => some.Key)];
+        var share = new JobShare(membership.Snapshot.Live.Options.Jobs, controller(), _onController);
+        return [.. _kinds.GroupBy(kind => share.Of(membership.Self.Id, kind), kind => kind.Name).OrderBy(some => some.Key)];
     }
 
     /// <returns>Whether there was work.</returns>
@@ -90,9 +90,9 @@ internal sealed partial class JobWorker(
         var taken = new List<TakenJob>();
         await line.TransactAsync(async db =>
         {
-            await Ledger(db).EndAsync(life.Self.Id, ended.Select(a => (a.Key.Id, a.Key.Attempt, a.Ended.Result))).ConfigureAwait(false);
+            await Ledger(db).EndAsync(membership.Self.Id, ended.Select(a => (a.Key.Id, a.Key.Attempt, a.Ended.Result))).ConfigureAwait(false);
             foreach (var some in wanted.Where(some => some.Key > running + taken.Count))
-                taken.AddRange(await Ledger(db).TakeAsync(life.Self, some, Math.Min(some.Key - running - taken.Count, TurnMax)).ConfigureAwait(false));
+                taken.AddRange(await Ledger(db).TakeAsync(membership.Self, some, Math.Min(some.Key - running - taken.Count, TurnMax)).ConfigureAwait(false));
         }).ConfigureAwait(false);
         ended.ForEach(Forget);
         taken.ForEach(Begin);
@@ -102,18 +102,18 @@ internal sealed partial class JobWorker(
     /// <summary>Holds what runs here against the ledger.</summary>
     private async Task LookAsync()
     {
-        var (self, lead) = (life.Self.Id, controller());
+        var (self, lead) = (membership.Self.Id, controller());
         var offers = _hung.Count < HungMax;
         if (offers != _isOffered) await line.TransactAsync(db => new JobKindTable(line.Store, db).OfferAsync(self, offers ? kinds.Keys : [])).ConfigureAwait(false);
         _isOffered = offers;
         foreach (var (kind, (ms, count)) in _took) await line.WriteAsync(db => new JobKindTable(line.Store, db).TookAsync(kind, ms / count)).ConfigureAwait(false);
         _took.Clear();
-        _kinds = await line.ReadAsync(db => new JobKindTable(line.Store, db).ReadAsync(life.Roster)).ConfigureAwait(false);
+        _kinds = await line.ReadAsync(db => new JobKindTable(line.Store, db).ReadAsync(membership.Snapshot)).ConfigureAwait(false);
         var held = await line.ReadAsync(db => Ledger(db).HeldAsync()).ConfigureAwait(false);
-        (_onController, _lookedAt) = (held.Count(job => job.Life == lead), clock.GetTimestamp());
+        (_onController, _lookedAt) = (held.Count(job => job.IncarnationId == lead), clock.GetTimestamp());
         _hung.RemoveAll(work => work.IsCompleted);
 
-        var unknown = held.Where(job => job.Life == self).ToDictionary(job => (job.Id, job.Attempt));
+        var unknown = held.Where(job => job.IncarnationId == self).ToDictionary(job => (job.Id, job.Attempt));
         var further = new List<JobRun>();
         foreach (var attempt in _attempts)
         {
@@ -131,7 +131,7 @@ internal sealed partial class JobWorker(
 
     private void Begin(TakenJob job)
     {
-        var attempt = new JobAttempt(job, life.Roster.Live.Options.Jobs, clock, async (run, stop) =>
+        var attempt = new JobAttempt(job, membership.Snapshot.Live.Options.Jobs, clock, async (run, stop) =>
         {
             await using var scope = services.CreateAsyncScope();
             var registered = scope.ServiceProvider.GetService(kinds[job.Kind]);

@@ -35,26 +35,26 @@ internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers
         }
     }
 
-    public override Task JoinedAsync(NodeContext context, NodeLife life)
+    public override Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
-        var intake = new JobIntake(_line, () => life.Roster, Kinds.Keys, () => _worker?.Wake());
+        var intake = new JobIntake(_line, () => membership.Snapshot, Kinds.Keys, () => _worker?.Wake());
         context.WhileAlive.Start(intake.RunAsync, context.Log);
         _intake.SetResult(intake);
         return Task.CompletedTask;
     }
 
-    public override void Serve(NodeContext context, NodeLife life)
+    public override void Serve(NodeContext context, MembershipAgent membership)
     {
         node.Meters.Show("jobs.queued", "job", "Jobs that wait; reported by the controller's node.", () => _scheduler?.Queued ?? 0);
         if (Kinds.Count == 0) return;
-        _worker = new JobWorker(life, _line, Kinds, () => controllers.NodeControllerLife, context.Services, node.Meters, node.Clock);
+        _worker = new JobWorker(membership, _line, Kinds, () => controllers.NodeControllerIncarnationId, context.Services, node.Meters, node.Clock);
         context.WhileServing.Start(_worker.RunAsync, context.Log);
     }
 
     /// <summary>The node controller's work for one term.</summary>
     public async Task RunSchedulesAsync(CancellationToken stop)
     {
-        var scheduler = _scheduler = new JobScheduler(_line, schedules, () => node.Roster.Live.Options.Jobs, node.Clock);
+        var scheduler = _scheduler = new JobScheduler(_line, schedules, () => node.Snapshot.Live.Options.Jobs, node.Clock);
         try
         {
             await Task.Run(() => scheduler.RunAsync(stop), stop).WaitAsync(stop).ConfigureAwait(false);

@@ -16,12 +16,12 @@ internal sealed class NotificationsFeature(NodeState node, ControllerRegistry co
         if (_notifier is not null) controllers.Add(Notifier.Name, null, _ => _notifier, alwaysFailsOver: true);
     }
 
-    public override void Serve(NodeContext context, NodeLife life)
+    public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (_notifier is not null) context.WhileServing.Start(stop => _notifier.WatchStoreAsync(life, IsFirst, node.Events, stop), context.Log);
+        if (_notifier is not null) context.WhileServing.Start(stop => _notifier.WatchStoreAsync(membership, IsFirst, node.Events, stop), context.Log);
 
         // No controller runs without the database, so the oldest reachable host reports that outage.
         bool IsFirst() =>
-            life.Roster.In.FirstOrDefault(l => controllers.RowOf(Notifier.Name)?.Hosts.Contains(l.Id) == true && life.IsHeard(l))?.Id == life.Self.Id;
+            membership.Snapshot.Members.FirstOrDefault(row => controllers.RowOf(Notifier.Name)?.Hosts.Contains(row.Id) == true && membership.IsReachable(row))?.Id == membership.Self.Id;
     }
 }

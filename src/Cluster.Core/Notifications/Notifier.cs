@@ -39,13 +39,13 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
     }
 
     /// <summary>Runs on every node: without the store there is no controller, and no place for the event.</summary>
-    /// <param name="life">Of this node.</param>
+    /// <param name="membership">Of this node.</param>
     /// <param name="isFirst">No node that could tell, and that this one hears, is older.</param>
     /// <param name="chronicle">Told when the store is back.</param>
     /// <param name="stop">Ends it.</param>
-    public async Task WatchStoreAsync(NodeLife life, Func<bool> isFirst, EventWriter chronicle, CancellationToken stop)
+    public async Task WatchStoreAsync(MembershipAgent membership, Func<bool> isFirst, EventWriter chronicle, CancellationToken stop)
     {
-        var node = life.Self.Name;
+        var node = membership.Self.Name;
         for (var since = Stopwatch.GetTimestamp(); ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
         {
             if (Trouble() is not { } trouble)
@@ -54,8 +54,8 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
                 continue;
             }
 
-            if (life.StoreFault is not null) since = Math.Min(since, life.ReadAt);
-            if (Stopwatch.GetElapsedTime(since) < options.Gather || (life.StoreFault is not null && !isFirst())) continue;
+            if (membership.StoreFault is not null) since = Math.Min(since, membership.ReadAt);
+            if (Stopwatch.GetElapsedTime(since) < options.Gather || (membership.StoreFault is not null && !isFirst())) continue;
             var away = ClusterEvent.New(ClusterEvent.Store, node, trouble) with { At = time.GetUtcNow() };
             using var back = CancellationTokenSource.CreateLinkedTokenSource(stop);
             var telling = Task.WhenAll(_channels.Where(c => KindsOf(c).Contains(ClusterEvent.Store)).Select(c => InsistAsync(c, [away], back.Token)));
@@ -69,7 +69,7 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TimeProvid
         }
 
         // Failed writes and damage are seen only by the nodes that meet them, so each of those tells.
-        string? Trouble() => life.StoreFault is { } fault
+        string? Trouble() => membership.StoreFault is { } fault
             ? $"The database is unavailable to {node}: {OneLine.Of(fault)}"
             : line.Store.Health.Findings().Select(finding => $"{node}: {OneLine.Of(finding.Text)}").FirstOrDefault();
     }

@@ -23,6 +23,6 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
         }
     }
 
-    public override void Serve(NodeContext context, NodeLife life) =>
+    public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.WhileServing.Start(new WriteWatch(Store.EndingWith(context.System), node.Name, context.Log).RunAsync, context.Log);
 }

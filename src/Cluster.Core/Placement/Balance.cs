@@ -15,19 +15,19 @@ internal static class Balance
     private const double UnitsPerDisturbed = 10;
 
     /// <summary>All conferences of a node that drains, or whose media server is gone; of the fullest node those whose moves gain most; of others none.</summary>
-    /// <param name="life">Of the node.</param>
+    /// <param name="incarnationId">Of the node.</param>
     /// <param name="view">What there is.</param>
     /// <param name="policy">Others than the default one may want what looks uneven here: they are left alone.</param>
     /// <param name="staying">Conferences that are left where they are; null for none.</param>
-    public static ImmutableArray<string> Leaving(long life, PlacementView view, IPlacementPolicy policy, IReadOnlySet<string>? staying = null)
+    public static ImmutableArray<string> Leaving(long incarnationId, PlacementView view, IPlacementPolicy policy, IReadOnlySet<string>? staying = null)
     {
-        if (view.Nodes.FirstOrDefault(n => n.Life == life) is not { IsUp: true } node) return [];
-        var rooms = view.Rooms.Where(r => r.Life == life && staying?.Contains(r.Conference) != true).Select(r => (Room: r, Units: r.UnitsAt(view.Now, node.ReportedAt))).ToList();
+        if (view.Nodes.FirstOrDefault(n => n.IncarnationId == incarnationId) is not { IsUp: true } node) return [];
+        var rooms = view.Rooms.Where(r => r.IncarnationId == incarnationId && staying?.Contains(r.Conference) != true).Select(r => (Room: r, Units: r.UnitsAt(view.Now, node.ReportedAt))).ToList();
         if (node.Server != MediaServerState.Serves) return [.. rooms.Select(r => r.Room.Conference)];
         if (policy != WeightedParticipants.Instance) return [];
 
         var load = view.LoadOf(node);
-        var others = view.Nodes.Where(n => n.Life != life && n.Obstacle is null).Select(n => (Node: n, Load: view.LoadOf(n))).ToList();
+        var others = view.Nodes.Where(n => n.IncarnationId != incarnationId && n.Obstacle is null).Select(n => (Node: n, Load: view.LoadOf(n))).ToList();
         var leaving = ImmutableArray.CreateBuilder<string>();
         while (load >= IdleBelow && others.TrueForAll(o => o.Load <= load))
         {

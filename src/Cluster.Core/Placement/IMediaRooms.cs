@@ -29,6 +29,6 @@ internal interface IMediaRooms
 
     /// <summary>A conference has ended: its load is gone, and its size is remembered for the next of its series.</summary>
     /// <param name="conference">Its name.</param>
-    /// <param name="life">Of the room that ended (<see cref="PlacementDecision.Life"/>); nothing happens if it has another one by now.</param>
-    Task ReleaseAsync(string conference, long life);
+    /// <param name="incarnationId">Of the room that ended (<see cref="PlacementDecision.IncarnationId"/>); nothing happens if it has another one by now.</param>
+    Task ReleaseAsync(string conference, long incarnationId);
 }

@@ -1,10 +1,10 @@
 namespace ActorCluster.Placement;
 
 /// <summary>What a node's media server does now.</summary>
-/// <param name="Life">The life of the node.</param>
+/// <param name="IncarnationId">The life of the node.</param>
 /// <param name="Server">Whether it takes conferences.</param>
 /// <param name="Conferences">All that it has, with who is there; one that is missing here is empty.</param>
-internal sealed record MediaReport(long Life, MediaServerState Server, IReadOnlyDictionary<string, MediaUse> Conferences)
+internal sealed record MediaReport(long IncarnationId, MediaServerState Server, IReadOnlyDictionary<string, MediaUse> Conferences)
 {
     /// <summary>Conferences whose hosts want no move, while there is time to heed that.</summary>
     public IReadOnlySet<string> Staying { get; init; } = new HashSet<string>();

@@ -21,7 +21,7 @@ internal sealed record MediaRoom
     public required string Node { get; init; }
 
     /// <summary>The life of that node. The room ends with it.</summary>
-    public required long Life { get; init; }
+    public required long IncarnationId { get; init; }
 
     /// <summary>People expected.</summary>
     public required int People { get; init; }
@@ -80,7 +80,7 @@ internal sealed record MediaRoom
         PlacedAt = now,
         Conference = decision.Conference,
         Node = decision.Node!,
-        Life = decision.Life,
+        IncarnationId = decision.IncarnationId,
         People = decision.People,
         Reserved = decision.Units,
         IsAnnounced = decision.IsAnnounced || former?.IsAnnounced == true,

@@ -11,17 +11,17 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
     private readonly string _rooms = store.Table(PlacementSchema.Rooms);
     private readonly string _servers = store.Table(PlacementSchema.Servers);
     private readonly string _series = store.Table(PlacementSchema.Series);
-    private readonly string _lives = store.Table("ac_life");
+    private readonly string _incarnations = store.Table("ac_life");
 
     /// <summary>Lives that are not out, the oldest first.</summary>
     public Task<List<MediaNode>> NodesAsync() => db.ReadAsync(
         row => new MediaNode(
-            row.GetInt64(0), row.GetString(1), row.GetString(2), row.GetDouble(3), row.GetString(4) == nameof(LifeState.In),
+            row.GetInt64(0), row.GetString(1), row.GetString(2), row.GetDouble(3), row.GetString(4) == StoredState.Up,
             row.IsDBNull(5) ? MediaServerState.None : Enum.Parse<MediaServerState>(row.GetString(5)), row.IsDBNull(6) ? default : At(row.GetInt64(6)))
         { Address = row.GetString(7) },
         $"""
-        SELECT l.id, l.name, l.zone, l.capacity, l.state, s.state, s.reported_at, l.address FROM {_lives} l LEFT JOIN {_servers} s ON s.life = l.id
-        WHERE l.state <> '{nameof(LifeState.Out)}' ORDER BY CASE WHEN l.place = 0 THEN 1 ELSE 0 END, l.place, l.id
+        SELECT l.id, l.name, l.zone, l.capacity, l.state, s.state, s.reported_at, l.address FROM {_incarnations} l LEFT JOIN {_servers} s ON s.life = l.id
+        WHERE l.state <> '{StoredState.Down}' ORDER BY CASE WHEN l.place = 0 THEN 1 ELSE 0 END, l.place, l.id
         """);
 
     /// <summary>All media rooms, those of lives that are out among them.</summary>
@@ -36,7 +36,7 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
     {
         var homes = new HomeTable(store, db, HomeTable.Conference);
         await homes.KeepAsync($"SELECT conference FROM {_rooms}").ConfigureAwait(false);
-        await homes.WriteAsync(new Home(room.Conference, room.Node, room.Life, "")).ConfigureAwait(false);
+        await homes.WriteAsync(new Home(room.Conference, room.Node, room.IncarnationId, "")).ConfigureAwait(false);
         await WriteRoomAsync(room, now).ConfigureAwait(false);
     }
 
@@ -47,7 +47,7 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
         ON CONFLICT (conference) DO UPDATE SET node = excluded.node, life = excluded.life, people = excluded.people, announced = excluded.announced, reserved = excluded.reserved, zones = excluded.zones, reason = excluded.reason,
             placed_at = excluded.placed_at, present = excluded.present, opened_at = excluded.opened_at, most_people = excluded.most_people, most = excluded.most
         """,
-        ("conference", room.Conference), ("node", room.Node), ("life", room.Life), ("people", room.People), ("announced", room.IsAnnounced ? 1 : 0), ("reserved", room.Reserved), ("zones", room.Zones.ToString()), ("reason", room.Reason),
+        ("conference", room.Conference), ("node", room.Node), ("life", room.IncarnationId), ("people", room.People), ("announced", room.IsAnnounced ? 1 : 0), ("reserved", room.Reserved), ("zones", room.Zones.ToString()), ("reason", room.Reason),
         ("now", now.ToUnixTimeMilliseconds()), ("present", room.Present), ("opened", room.OpenedAt?.ToUnixTimeMilliseconds() ?? 0), ("mostPeople", room.MostPeople), ("most", room.Most));
 
     /// <summary>What a report changes.</summary>
@@ -59,14 +59,14 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
 
     /// <summary>Rooms of yesterday whose node is out, or to which nobody comes: their conferences have ended, or ask for a room again.</summary>
     public Task DeleteLostAsync(DateTimeOffset now) => db.RunAsync(
-        $"DELETE FROM {_rooms} WHERE placed_at < @before AND (present = 0 OR life NOT IN (SELECT id FROM {_lives} WHERE state <> '{nameof(LifeState.Out)}'))", ("before", now.AddDays(-1).ToUnixTimeMilliseconds()));
+        $"DELETE FROM {_rooms} WHERE placed_at < @before AND (present = 0 OR life NOT IN (SELECT id FROM {_incarnations} WHERE state <> '{StoredState.Down}'))", ("before", now.AddDays(-1).ToUnixTimeMilliseconds()));
 
-    public async Task WriteServerAsync(long life, MediaServerState state, DateTimeOffset now)
+    public async Task WriteServerAsync(long incarnationId, MediaServerState state, DateTimeOffset now)
     {
-        await db.RunAsync($"DELETE FROM {_servers} WHERE life NOT IN (SELECT id FROM {_lives} WHERE state <> '{nameof(LifeState.Out)}')").ConfigureAwait(false);
+        await db.RunAsync($"DELETE FROM {_servers} WHERE life NOT IN (SELECT id FROM {_incarnations} WHERE state <> '{StoredState.Down}')").ConfigureAwait(false);
         await db.RunAsync(
             $"INSERT INTO {_servers}(life, state, reported_at) VALUES(@life, @state, @now) ON CONFLICT (life) DO UPDATE SET state = excluded.state, reported_at = excluded.reported_at",
-            ("life", life), ("state", state.ToString()), ("now", now.ToUnixTimeMilliseconds())).ConfigureAwait(false);
+            ("life", incarnationId), ("state", state.ToString()), ("now", now.ToUnixTimeMilliseconds())).ConfigureAwait(false);
     }
 
     /// <summary>Of series that were not seen for a year nothing is kept.</summary>
@@ -84,7 +84,7 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
     {
         Conference = row.GetString(0),
         Node = row.GetString(1),
-        Life = row.GetInt64(2),
+        IncarnationId = row.GetInt64(2),
         People = row.GetInt32(3),
         IsAnnounced = row.GetInt32(11) != 0,
         Reserved = row.GetDouble(4),

@@ -41,22 +41,22 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
 
     public Task<ImmutableArray<string>> ReportAsync(MediaReport report) => RunAsync(async (table, now) =>
     {
-        await table.WriteServerAsync(report.Life, report.Server, now).ConfigureAwait(false);
+        await table.WriteServerAsync(report.IncarnationId, report.Server, now).ConfigureAwait(false);
         var rooms = await table.RoomsAsync().ConfigureAwait(false);
         for (var i = 0; i < rooms.Count; i++)
         {
-            if (rooms[i].Life != report.Life || report.Server == MediaServerState.None) continue; // A server that is gone sees nobody, and its people need room elsewhere.
+            if (rooms[i].IncarnationId != report.IncarnationId || report.Server == MediaServerState.None) continue; // A server that is gone sees nobody, and its people need room elsewhere.
             var seen = rooms[i].Seen(report.Conferences.GetValueOrDefault(rooms[i].Conference), now);
             if (seen == rooms[i]) continue;
             await table.WriteSeenAsync(seen).ConfigureAwait(false);
             rooms[i] = seen;
         }
-        return Balance.Leaving(report.Life, new PlacementView(rules.Order(await table.NodesAsync().ConfigureAwait(false)), rooms, rules.Links, now), rules.Policy, report.Staying);
+        return Balance.Leaving(report.IncarnationId, new PlacementView(rules.Order(await table.NodesAsync().ConfigureAwait(false)), rooms, rules.Links, now), rules.Policy, report.Staying);
     });
 
-    public Task ReleaseAsync(string conference, long life) => RunAsync(async (table, now) =>
+    public Task ReleaseAsync(string conference, long incarnationId) => RunAsync(async (table, now) =>
     {
-        if ((await table.RoomsAsync().ConfigureAwait(false)).Find(r => r.Conference == conference && r.Life == life) is not { } room) return false;
+        if ((await table.RoomsAsync().ConfigureAwait(false)).Find(r => r.Conference == conference && r.IncarnationId == incarnationId) is not { } room) return false;
         await table.DeleteAsync(conference).ConfigureAwait(false);
         if (room.MostPeople == 0) return true; // Nobody came, and nobody will know why.
         await table.DeleteForgottenAsync(now).ConfigureAwait(false);
@@ -93,6 +93,6 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
     private static PlacementDecision Standing(MediaRoom room, PlacementView view)
     {
         var size = ExpectedSize.OfPeopleIn(room, view.Now);
-        return new() { Conference = room.Conference, Node = room.Node, Life = room.Life, Reason = room.Reason, People = size.People, Units = size.Units, Candidates = view.Weigh(room.Conference, size, room.Zones) };
+        return new() { Conference = room.Conference, Node = room.Node, IncarnationId = room.IncarnationId, Reason = room.Reason, People = size.People, Units = size.Units, Candidates = view.Weigh(room.Conference, size, room.Zones) };
     }
 }

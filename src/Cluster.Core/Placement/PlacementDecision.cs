@@ -29,7 +29,7 @@ public sealed record PlacementDecision
     public ImmutableArray<PlacementCandidate> Candidates { get; init; } = [];
 
     /// <summary>The life of <see cref="Node"/>, of which the conference is now; 0 where there is none.</summary>
-    internal long Life { get; init; }
+    internal long IncarnationId { get; init; }
 
     /// <summary>Whoever made the conference said how many will come.</summary>
     internal bool IsAnnounced { get; init; }

@@ -25,7 +25,7 @@ internal static class Placer
         return decision with
         {
             Node = node,
-            Life = view.Nodes.First(n => n.Name == node && n.Obstacle is null).Life,
+            IncarnationId = view.Nodes.First(n => n.Name == node && n.Obstacle is null).IncarnationId,
             Reason = FormattableString.Invariant($"by {by.Name} for {size.People} people {size.Source} ({size.Units:0} units){fault}"),
         };
     }

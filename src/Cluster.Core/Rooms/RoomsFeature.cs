@@ -22,7 +22,7 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override void Serve(NodeContext context, NodeLife life)
+    public override void Serve(NodeContext context, MembershipAgent membership)
     {
         if (rooms.Settings.JournalAge > TimeSpan.Zero && kinds.Any(kind => kind.Plan is not null))
             context.WhileServing.Start(stop => ExpireAsync(context, stop), context.Log);
@@ -48,7 +48,7 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
                 var pass = await expiry.PassAsync(RulesOf, stop).ConfigureAwait(false);
                 if (pass.Rooms > 0) context.Log.Expired(pass.Events, pass.Rooms);
                 while (pass.Rooms > 0 && await Journal.Files.TidyAsync().ConfigureAwait(false) == FileStore.OverdueMax) stop.ThrowIfCancellationRequested();
-                if (!pass.IsUnfinished) pause = TimeSpan.FromHours(Math.Max(1, node.Roster.In.Count()));
+                if (!pass.IsUnfinished) pause = TimeSpan.FromHours(Math.Max(1, node.Snapshot.Members.Count()));
             }
             catch (Exception cause) when (cause is HostException || StoreErrors.IsOfTheStore(cause))
             {

@@ -41,7 +41,7 @@ internal sealed class SearchFeature(NodeState node, MessageSearch search, bool w
         node.Meters.Show("search.backlog", "event", "The events that are not in the search index, on the node that builds it.", () => _backlog);
     }
 
-    public override void Serve(NodeContext context, NodeLife life)
+    public override void Serve(NodeContext context, MembershipAgent membership)
     {
         if (HasRooms) context.WhileServing.Start(RunAsync, context.Log);
     }
@@ -56,7 +56,7 @@ internal sealed class SearchFeature(NodeState node, MessageSearch search, bool w
             try
             {
                 // The node must be able to stop while the database does not answer.
-                if (node.Life is { StoreFault: null }) pause = await StepAsync(indexer, stop).WaitAsync(stop).ConfigureAwait(false);
+                if (node.Membership is { StoreFault: null }) pause = await StepAsync(indexer, stop).WaitAsync(stop).ConfigureAwait(false);
             }
             catch (Exception cause) when (cause is IndexChangedException or StoreUnavailableException || StoreErrors.IsOfTheStore(cause))
             {
@@ -68,13 +68,13 @@ internal sealed class SearchFeature(NodeState node, MessageSearch search, bool w
     /// <summary>Returns the pause before the next step.</summary>
     private async Task<TimeSpan> StepAsync(SearchIndexer indexer, CancellationToken stop)
     {
-        var roster = node.Roster;
-        var chosen = roster.In.FirstOrDefault(member => member.Has(Indexes));
+        var snapshot = node.Snapshot;
+        var chosen = snapshot.Members.FirstOrDefault(member => member.Has(Indexes));
         var isChosen = chosen?.Name == node.Name;
         if (!isChosen) _backlog = _largestBacklog = 0;
         if (!isChosen && (wantsIndex || chosen is not null)) return search.Sizes.LookEvery;
 
-        if (!roster.Lives.Any(life => life.State != LifeState.Out && life.Has(IndexesFormer)))
+        if (!snapshot.Incarnations.Any(incarnation => incarnation.State != IncarnationState.Down && incarnation.Has(IndexesFormer)))
             await indexer.DropFormerAsync(stop).ConfigureAwait(false);
         if (!isChosen)
         {

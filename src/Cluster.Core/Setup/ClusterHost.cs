@@ -50,7 +50,7 @@ public static class ClusterHost
                 return rejected.ExitCode;
             }
             if (run.End is not { } end || stopped.IsCancellationRequested) return ExitCodes.Left;
-            if (!end.BeginsAnew || !run.MayRejoin) return end.ExitCode;
+            if (!end.Restarts || !run.MayRejoin) return end.ExitCode;
             pause = Stopwatch.GetElapsedTime(since) >= SteadyAfter
                 ? TimeSpan.Zero
                 : TimeSpan.FromSeconds(Math.Clamp(2 * pause.TotalSeconds, 0.5, PauseMax.TotalSeconds));

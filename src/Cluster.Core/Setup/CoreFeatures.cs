@@ -69,7 +69,7 @@ internal static class CoreFeatures
         node.Add(new UsageFeature(state, options.Data));
         node.Add(new AdminFeature(state, options.Secrets));
 
-        roomJournal.IsAway = () => state.Life?.StoreFault is not null || diagnostics.IsUnfenced;
+        roomJournal.IsAway = () => state.Membership?.StoreFault is not null || diagnostics.IsUnfenced;
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
         state.Capabilities.UnionWith([ConferenceWire.Guests, RoomMail.Capability, FeedFeature.Capability]);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)

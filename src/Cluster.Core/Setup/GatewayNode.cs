@@ -25,7 +25,7 @@ internal sealed class GatewayNode(
     public ImmutableArray<string> Origins { get; } = options.OriginList;
 
     public ImmutableArray<string> PageUrls =>
-        [.. Lives.Select(l => l.Url.Length > 0 ? l.Url : l.ListenUrl()).Where(url => url.Length > 0).Distinct(StringComparer.Ordinal)];
+        [.. Incarnations.Select(row => row.Url.Length > 0 ? row.Url : row.ListenUrl()).Where(url => url.Length > 0).Distinct(StringComparer.Ordinal)];
 
     public ImmutableArray<string> Secrets => admin.Secrets;
 
@@ -39,7 +39,7 @@ internal sealed class GatewayNode(
     {
         _ when node.End is null && Findings is [{ IsFault: true } fault, ..] => new NodeReadiness(false, fault.Text),
         HostState.Serving => new NodeReadiness(true, Findings is [var warning, ..] ? $"ready, but: {warning.Text}" : "ready"),
-        HostState.StoreAway => new NodeReadiness(false, $"the database is unavailable ({node.Life?.StoreFault})"),
+        HostState.StoreUnavailable => new NodeReadiness(false, $"the database is unavailable ({node.Membership?.StoreFault})"),
         _ when node.End is { } end => new NodeReadiness(false, $"this incarnation has ended: {end.Reason}"),
         _ when node.WaitsFor is { } reason => new NodeReadiness(false, $"joining: {reason}"),
         _ => new NodeReadiness(false, node.IsStopping ? "the node is stopping" : "joining: not up yet"),
@@ -49,28 +49,28 @@ internal sealed class GatewayNode(
 
     public bool IsBackEnd => Live.Options.Modes.GetValueOrDefault(Name) == NodeMode.BackEnd;
 
-    public bool IsDraining => node.Life is { } life && life.Roster.Find(life.Self.Id)?.EmptyBy is not null
-        && life.Roster.In.Any(l => l is { EmptyBy: null, Mode: not NodeMode.BackEnd });
+    public bool IsDraining => node.Membership is { } agent && agent.Snapshot.Find(agent.Self.Id)?.DrainBy is not null
+        && agent.Snapshot.Members.Any(row => row is { DrainBy: null, Mode: not NodeMode.BackEnd });
 
-    public bool IsStranded => node.Life?.IsStranded == true;
+    public bool IsStranded => node.Membership?.IsStranded == true;
 
     private ImmutableArray<Finding> Findings => diagnostics.Findings;
 
-    private LiveSettings Live => node.Life?.Roster.Live ?? LiveSettings.First;
+    private LiveSettings Live => node.Membership?.Snapshot.Live ?? LiveSettings.First;
 
-    private ImmutableArray<Life> Lives => node.Life?.Roster.Lives ?? [];
+    private ImmutableArray<Incarnation> Incarnations => node.Membership?.Snapshot.Incarnations ?? [];
 
     public ClusterStatus Status()
     {
         var counts = diagnostics.Shards?.Latest();
         return new ClusterStatus(
-            Name, PlaceOf(node.Life?.Self.Id), Mode(), StoreLocation.Describe(node.Store), node.Life?.StoreFault ?? node.WaitsFor,
-            View: Lives.Length == 0 ? 0 : Lives.Max(life => life.Place),
-            Members: [.. Lives.OrderBy(life => life.Place).Select(LineOf)],
+            Name, PlaceOf(node.Membership?.Self.Id), Mode(), StoreLocation.Describe(node.Store), node.Membership?.StoreFault ?? node.WaitsFor,
+            View: Incarnations.Length == 0 ? 0 : Incarnations.Max(incarnation => incarnation.Ordinal),
+            Members: [.. Incarnations.OrderBy(incarnation => incarnation.Ordinal).Select(LineOf)],
             Shards: [.. ShardLines(counts)],
             Singletons: [.. controllers.Status],
             JoinBlockedBy: node.WaitsFor is { } waits ? [waits] : [],
-            LastDecisions: node.Life?.Decisions ?? [],
+            LastDecisions: node.Membership?.Decisions ?? [],
             LastEnd: node.End?.Reason,
             ActiveEntities: counts?.Entities ?? 0,
             UncommittedRows: 0,
@@ -78,16 +78,16 @@ internal sealed class GatewayNode(
             BrokenLinks: _own?.Detours?.Status ?? [],
             Settings: new SettingsStatus(Live.Version, membership.HasSharedSettings ? Live.DifferencesTo(LiveOptions.Of(node.Options)) : []),
             FailingTimers: 0, LacksAssentOf: [], PoolDelaySeconds: 0,
-            PolicyFault: (_own?.Rules.Resolver as OwnResolver)?.Fault)
+            PolicyFault: (_own?.Rules.Resolver as ApplicationResolver)?.Fault)
         {
             Findings = Findings,
         };
     }
 
-    private MemberStatusLine LineOf(Life life) =>
-        new(life.Name, life.Place, StatusOf(life), node.Hears(life), life.Address[(life.Address.LastIndexOf('@') + 1)..], life.Url, life.Why, Sick: false)
+    private MemberStatusLine LineOf(Incarnation incarnation) =>
+        new(incarnation.Name, incarnation.Ordinal, StatusOf(incarnation), node.CanReach(incarnation), incarnation.Address[(incarnation.Address.LastIndexOf('@') + 1)..], incarnation.Url, incarnation.DownReason, Sick: false)
         {
-            EmptyBy = life.EmptyBy,
+            EmptyBy = incarnation.DrainBy,
         };
 
     private IEnumerable<ShardStatusLine> ShardLines(ShardCensus.Counts? counts) => (counts?.Shards ?? [])
@@ -100,19 +100,19 @@ internal sealed class GatewayNode(
     private string Mode() => node.State switch
     {
         HostState.Serving => "serving",
-        HostState.StoreAway => "frozen",
+        HostState.StoreUnavailable => "frozen",
         _ => node.End is null ? "joining" : "fenced",
     };
 
-    private static string StatusOf(Life life) => life.State switch
+    private static string StatusOf(Incarnation incarnation) => incarnation.State switch
     {
-        LifeState.In => "up",
-        LifeState.Out => "down",
+        IncarnationState.Up => "up",
+        IncarnationState.Down => "down",
         _ => "joining",
     };
 
-    private long PlaceOf(long? life) => Lives.FirstOrDefault(l => l.Id == life)?.Place ?? 0;
+    private long PlaceOf(long? incarnationId) => Incarnations.FirstOrDefault(row => row.Id == incarnationId)?.Ordinal ?? 0;
 
     private string NameAt(Akka.Actor.Address address) =>
-        Lives.LastOrDefault(l => l.Address == address.ToString() && l.State != LifeState.Out)?.Name ?? address.ToString();
+        Incarnations.LastOrDefault(row => row.Address == address.ToString() && row.State != IncarnationState.Down)?.Name ?? address.ToString();
 }

@@ -18,7 +18,7 @@ internal sealed class HostRun
 
     /// <summary>How the host ended by itself; null if it was told to stop.</summary>
     public NodeEnd? End => _node is not null ? _node.State.End
-        : _shutdown?.ShutdownReason is CoordinatedShutdown.ClusterDowningReason ? new NodeEnd(ExitCodes.Down, "it was downed", BeginsAnew: true)
+        : _shutdown?.ShutdownReason is CoordinatedShutdown.ClusterDowningReason ? new NodeEnd(ExitCodes.Down, "it was downed", Restarts: true)
         : null;
 
     public bool MayRejoin => _node?.Get<OptionsFeature>().Options.OnDown != OnDown.Exit;

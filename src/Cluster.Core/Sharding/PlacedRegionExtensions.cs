@@ -38,7 +38,7 @@ public static class PlacedRegionExtensions
             var settings = ClusterShardingSettings.Create(config, system.Settings.Config.GetConfig(config.GetString("coordinator-singleton")));
             registry.Register<TKey>(shardOptions.Role is { } role && !Cluster.Get(system).SelfRoles.Contains(role)
                 ? await sharding.StartProxyAsync(typeName, role, messageExtractor).ConfigureAwait(false)
-                : await sharding.StartAsync(typeName, entityPropsFactory(system, registry, resolver), settings, messageExtractor, new PlacedShards(() => node.State.Roster, TimeProvider.System), shardOptions.HandOffStopMessage ?? PoisonPill.Instance).ConfigureAwait(false));
+                : await sharding.StartAsync(typeName, entityPropsFactory(system, registry, resolver), settings, messageExtractor, new PlacedShards(() => node.State.Snapshot, TimeProvider.System), shardOptions.HandOffStopMessage ?? PoisonPill.Instance).ConfigureAwait(false));
         });
     }
 }

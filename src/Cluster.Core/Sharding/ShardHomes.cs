@@ -9,11 +9,11 @@ namespace ActorCluster.Sharding;
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class ShardHomes(StoreAddress store, EventWriter chronicle)
 {
-    private HashSet<(string Shard, long Life)> _noted = [];
+    private HashSet<(string Shard, long IncarnationId)> _noted = [];
 
-    public void Saw(IReadOnlyList<(string Shard, Life Life)> shards, Roster roster)
+    public void Saw(IReadOnlyList<(string Shard, Incarnation Incarnation)> shards, MembershipSnapshot snapshot)
     {
-        var now = shards.Select(s => (s.Shard, s.Life.Id)).ToHashSet();
+        var now = shards.Select(s => (s.Shard, s.Incarnation.Id)).ToHashSet();
         if (now.SetEquals(_noted)) return;
         _noted = now;
         chronicle.Note(async db =>
@@ -23,20 +23,20 @@ internal sealed class ShardHomes(StoreAddress store, EventWriter chronicle)
             await table.WriteAsync(
                 from at in shards
                 let before = known.GetValueOrDefault(at.Shard)
-                where before?.Life != at.Life.Id
-                select new Home(at.Shard, at.Life.Name, at.Life.Id, Why(at.Shard, at.Life, before, roster))).ConfigureAwait(false);
+                where before?.IncarnationId != at.Incarnation.Id
+                select new Home(at.Shard, at.Incarnation.Name, at.Incarnation.Id, Why(at.Shard, at.Incarnation, before, snapshot))).ConfigureAwait(false);
         });
     }
 
-    private static string Why(string shard, Life now, Home? before, Roster roster) =>
-        now.Name.Equals(roster.Live.Options.Pins.GetValueOrDefault(shard), StringComparison.OrdinalIgnoreCase) ? "an operator has moved it"
+    private static string Why(string shard, Incarnation now, Home? before, MembershipSnapshot snapshot) =>
+        now.Name.Equals(snapshot.Live.Options.Pins.GetValueOrDefault(shard), StringComparison.OrdinalIgnoreCase) ? "an operator has moved it"
         : before is null ? "the node had the fewest shards for its capacity"
-        : roster.Find(before.Life) switch
+        : snapshot.Find(before.IncarnationId) switch
         {
             null => $"{before.Node} is down",
-            { State: LifeState.Out } gone => $"{before.Node} is down: {gone.Why}",
+            { State: IncarnationState.Down } gone => $"{before.Node} is down: {gone.DownReason}",
             { Mode: NodeMode.FrontEnd } => $"{before.Node} is a front end",
-            { EmptyBy: not null } => $"{before.Node} drains",
+            { DrainBy: not null } => $"{before.Node} drains",
             _ => $"{before.Node} had more than its share, or was stopping",
         };
 }

@@ -61,12 +61,12 @@ internal static class ShardRegions
             .WithRememberEntities(false)
             .WithPassivateIdleAfter(passivateAfter);
         if (plan.Role is not null) settings = settings.WithRole(plan.Role);
-        placement ??= new PlacedShards(() => Roster.Empty, TimeProvider.System);
+        placement ??= new PlacedShards(() => MembershipSnapshot.Empty, TimeProvider.System);
         return await sharding.StartAsync(plan.Name, props, settings, extractor, placement, stop).ConfigureAwait(false);
     }
 
     /// <summary>Spreads the shards of one of our regions over the cluster.</summary>
-    public static PlacedShards NewPlacement(NodeState node, ShardHomes? homes = null) => new(() => node.Roster, TimeProvider.System, homes)
+    public static PlacedShards NewPlacement(NodeState node, ShardHomes? homes = null) => new(() => node.Snapshot, TimeProvider.System, homes)
     {
         RebalanceEvery = node.OwnsCluster ? null : Tuning.GetTimeSpan("akka.cluster.sharding.rebalance-interval"),
     };

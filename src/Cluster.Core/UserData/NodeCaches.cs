@@ -22,15 +22,15 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
     public async Task DropAsync(string user, CancellationToken stop)
     {
         // Not the last heartbeat's snapshot: a node that has joined since may hold the rows already.
-        var roster = await node.Life!.Place.ReadAsync().WaitAsync(stop).ConfigureAwait(false);
-        var members = roster.In.Where(member => node.IsParticipant(member) && member.Has(EraseCodec.Capability));
+        var snapshot = await node.Membership!.Table.ReadAsync().WaitAsync(stop).ConfigureAwait(false);
+        var members = snapshot.Members.Where(member => node.IsParticipant(member) && member.Has(EraseCodec.Capability));
         await Task.WhenAll(members.Select(member => AskAsync(member, user, stop))).ConfigureAwait(false);
 
         // Feed handlers keep rows for a moment, and are not told.
         await Task.Delay(FreshRows.FreshFor, stop).ConfigureAwait(false);
     }
 
-    private async Task AskAsync(Life member, string user, CancellationToken stop)
+    private async Task AskAsync(Incarnation member, string user, CancellationToken stop)
     {
         try
         {

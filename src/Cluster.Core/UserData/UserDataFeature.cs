@@ -42,13 +42,13 @@ internal sealed class UserDataFeature(NodeState node, ChatHost host, RoomJournal
         return Task.CompletedTask;
     }
 
-    public override void Serve(NodeContext context, NodeLife life)
+    public override void Serve(NodeContext context, MembershipAgent membership)
     {
         if (node.Capabilities.Contains(Erases)) context.WhileServing.Start(stop => RunAsync(context, stop), context.Log);
     }
 
     private string? Chosen =>
-        (node.Roster.In.FirstOrDefault(member => member.Has(ErasesAll)) ?? node.Roster.In.FirstOrDefault(member => member.Has(Erases)))?.Name;
+        (node.Snapshot.Members.FirstOrDefault(member => member.Has(ErasesAll)) ?? node.Snapshot.Members.FirstOrDefault(member => member.Has(Erases)))?.Name;
 
     private async Task RunAsync(NodeContext context, CancellationToken stop)
     {

@@ -47,7 +47,7 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableA
         FileRefusal? refusal;
         if (_stopping.IsCancellationRequested) refusal = new FileRefusal(503, "Unavailable", "This node stops; ask again.", Retry: true);
         else if (FilePass.Check(token, _seal, time.GetUtcNow(), out var reason) is not { } pass || pass.Bytes > 0 != isUpload) refusal = new FileRefusal(403, "BadToken", reason, Retry: true);
-        else if (host.State != HostState.Serving) refusal = new FileRefusal(503, host.State == HostState.StoreAway ? "StoreUnavailable" : "Unavailable", "This node cannot serve now; ask again.", Retry: true);
+        else if (host.State != HostState.Serving) refusal = new FileRefusal(503, host.State == HostState.StoreUnavailable ? "StoreUnavailable" : "Unavailable", "This node cannot serve now; ask again.", Retry: true);
         else refusal = await InPlaceAsync(context, pass, isUpload ? _uploads : _downloads, isUpload ? TakeAsync : GiveAsync).ConfigureAwait(false);
         if (refusal is null) return;
         context.Response.StatusCode = refusal.Status;

@@ -15,7 +15,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
     public async Task AnswerAsync()
     {
         // While the database is unavailable here, the room's node may still reach it. It is asked for what this node does not remember.
-        if (session.Gateway.Host.State is HostState.StoreAway && await TryAnswerWithoutRoomAsync().ConfigureAwait(false)) return;
+        if (session.Gateway.Host.State is HostState.StoreUnavailable && await TryAnswerWithoutRoomAsync().ConfigureAwait(false)) return;
         Result<RoomAccess> access;
         try
         {

@@ -159,7 +159,7 @@ internal sealed class SessionCommands(GatewaySession session)
         // This protocol has no code of its own for it.
         if (cause is HostException { Kind: HostFailure.NotHosted })
             return ServerFrames.Error(command.Id, Rejection.BadCommand, NotHosted(command.Room), retry: false);
-        var failure = Failures.Of(cause, session.Gateway.Host.State is HostState.StoreAway);
+        var failure = Failures.Of(cause, session.Gateway.Host.State is HostState.StoreUnavailable);
         if (failure is null) session.Log.SessionFailed(cause, session.User);
         return ServerFrames.Error(command.Id, failure ?? Failures.Unexpected);
     }

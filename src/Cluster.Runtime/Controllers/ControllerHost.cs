@@ -16,7 +16,7 @@ internal sealed class ControllerHost : IAsyncDisposable
     private const int ManyAbove = 10;
 
     private readonly ControllerTimes _times;
-    private readonly NodeLife _life;
+    private readonly MembershipAgent _membership;
     private readonly ILogger _log;
     private readonly ImmutableArray<ControllerSeat> _seats;
     private readonly SemaphoreSlim _wake = new(0);
@@ -27,12 +27,12 @@ internal sealed class ControllerHost : IAsyncDisposable
     private volatile bool _isToldToStop;
     private volatile bool _isOver;
 
-    public ControllerHost(ImmutableArray<ControllerSetup> setups, NodeLife life, StoreAddress store, ControllerTimes times, IServiceScopeFactory scopes, EventWriter chronicle, ILogger log)
+    public ControllerHost(ImmutableArray<ControllerSetup> setups, MembershipAgent membership, StoreAddress store, ControllerTimes times, IServiceScopeFactory scopes, EventWriter chronicle, ILogger log)
     {
-        (_life, _times, _log, Store) = (life, times, log, new ControllerStore(store));
+        (_membership, _times, _log, Store) = (membership, times, log, new ControllerStore(store));
         _seats =
         [
-            .. setups.Select(setup => new ControllerSeat(setup, times, Store, life.Self, scopes, Wake, Environment.FailFast, log)
+            .. setups.Select(setup => new ControllerSeat(setup, times, Store, membership.Self, scopes, Wake, Environment.FailFast, log)
             {
                 Came = (term, why) => chronicle.Note(db => NoteAsync(store, db, setup.Plan, term, why)),
             }),
@@ -50,23 +50,23 @@ internal sealed class ControllerHost : IAsyncDisposable
     public TimeSpan SwitchWithin => _times.SwitchWithin * 1.2;
 
     /// <summary>This node is a member, and does not leave.</summary>
-    private bool MayHost => _isHosting && !_isLeaving && !_life.Ended.IsCompleted && _life.Roster.Find(_life.Self.Id) is { State: LifeState.In };
+    private bool MayHost => _isHosting && !_isLeaving && !_membership.Ended.IsCompleted && _membership.Snapshot.Find(_membership.Self.Id) is { State: IncarnationState.Up };
 
     /// <summary>For the doctor.</summary>
     public IEnumerable<string> Warnings =>
         from seat in _seats
         join row in Rows on seat.Plan.Name equals row.Name
-        where seat.Plan.WaitsForItsNode(row, _life.Roster) && !_life.Roster.In.Any(l => l.Name == row.Node)
+        where seat.Plan.WaitsForItsNode(row, _membership.Snapshot) && !_membership.Snapshot.Members.Any(entry => entry.Name == row.Node)
         select $"The controller {row.Name} runs nowhere: by Cluster:Failover it waits for {row.Node}. Start that node, or switch it.";
 
     /// <summary>How things stand, for people.</summary>
     public ImmutableArray<SingletonStatus> Status()
     {
-        var (rows, roster) = (Rows, _life.Roster);
+        var (rows, snapshot) = (Rows, _membership.Snapshot);
         return
         [
             .. _seats.Select(seat => seat.Plan).Select(plan => (Plan: plan, Row: rows.FirstOrDefault(r => r.Name == plan.Name) ?? new ControllerRow(plan.Name)))
-                .Select(s => new SingletonStatus(s.Plan.Name, s.Row.Life == 0 ? "" : s.Row.Node, s.Row.Token, [.. s.Plan.Succession(roster, s.Row).Select(l => l.Name)])),
+                .Select(s => new SingletonStatus(s.Plan.Name, s.Row.IncarnationId == 0 ? "" : s.Row.Node, s.Row.Token, [.. s.Plan.Succession(snapshot, s.Row).Select(row => row.Name)])),
         ];
     }
 
@@ -125,7 +125,7 @@ internal sealed class ControllerHost : IAsyncDisposable
                 _log.LookFailed(cause);
                 isDone = true;
             }
-            if (isDone) await _wake.WaitAsync(_times.LookEvery * (_life.Roster.In.Count() > ManyAbove && _seats.All(seat => seat.IsIdle) ? 2 : 1)).ConfigureAwait(false);
+            if (isDone) await _wake.WaitAsync(_times.LookEvery * (_membership.Snapshot.Members.Count() > ManyAbove && _seats.All(seat => seat.IsIdle) ? 2 : 1)).ConfigureAwait(false);
         }
     }
 
@@ -138,25 +138,25 @@ internal sealed class ControllerHost : IAsyncDisposable
         foreach (var seat in _seats)
         {
             var row = rows.FirstOrDefault(r => r.Name == seat.Plan.Name);
-            var (mayHost, isHost) = (MayHost && !seat.IsUnfit, row?.Hosts.Contains(_life.Self.Id) == true);
-            if (mayHost && !isHost) goesOn |= await Store.EnterAsync(seat.Plan.Name, _life.Self.Id).ConfigureAwait(false);
-            if (!mayHost && isHost) goesOn |= await Store.LeaveAsync(seat.Plan.Name, _life.Self.Id).ConfigureAwait(false);
-            if (row is not null) goesOn |= await seat.TurnAsync(row, _life.Roster, mayHost, _isToldToStop).ConfigureAwait(false);
+            var (mayHost, isHost) = (MayHost && !seat.IsUnfit, row?.Hosts.Contains(_membership.Self.Id) == true);
+            if (mayHost && !isHost) goesOn |= await Store.EnterAsync(seat.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
+            if (!mayHost && isHost) goesOn |= await Store.LeaveAsync(seat.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
+            if (row is not null) goesOn |= await seat.TurnAsync(row, _membership.Snapshot, mayHost, _isToldToStop).ConfigureAwait(false);
         }
         return goesOn;
     }
 
     private async Task NoteAsync(StoreAddress store, StoreSession db, ControllerPlan plan, long term, string why)
     {
-        var node = _life.Self.Name;
-        await new HomeTable(store, db, HomeTable.Controller).WriteAsync(new Home(plan.Name, node, _life.Self.Id, why)).ConfigureAwait(false);
+        var node = _membership.Self.Name;
+        await new HomeTable(store, db, HomeTable.Controller).WriteAsync(new Home(plan.Name, node, _membership.Self.Id, why)).ConfigureAwait(false);
         if (term > 1 && !plan.AlwaysFailsOver)
             await new EventTable(store, db).AddAsync(new($"term-{plan.Name}-{term}", ClusterEvent.Failover, node, $"{plan.Name} runs on {node}: {why}")).ConfigureAwait(false);
     }
 
     private async Task WakeAtEndAsync()
     {
-        await _life.Ended.ConfigureAwait(false);
+        await _membership.Ended.ConfigureAwait(false);
         Wake();
     }
 }

@@ -9,7 +9,7 @@ internal sealed class ControllerMemory(ControllerPlan plan, ControllerTimes time
 {
     private readonly Dictionary<long, TimeSpan> _upSince = [];
     private ControllerRow? _row;
-    private ImmutableArray<Life> _succession = [];
+    private ImmutableArray<Incarnation> _succession = [];
     private string _timeline = "";
     private TimeSpan _changedAt;
     private TimeSpan? _freeSince;
@@ -18,18 +18,18 @@ internal sealed class ControllerMemory(ControllerPlan plan, ControllerTimes time
 
     /// <summary>Takes in what was just read.</summary>
     /// <param name="row">The controller's row.</param>
-    /// <param name="roster">The members' rows.</param>
+    /// <param name="snapshot">The members' rows.</param>
     /// <param name="timeline">Of the database that it was read from.</param>
     /// <param name="now">Elapsed time, taken after the answer had come: earlier, the row could have changed since.</param>
-    public void Saw(ControllerRow row, Roster roster, string timeline, TimeSpan now)
+    public void Saw(ControllerRow row, MembershipSnapshot snapshot, string timeline, TimeSpan now)
     {
         // A wish is no sign of life of the holder. Another database may have gone back to a row that stood there long ago.
         if (_row is null || (row.Token, row.Renewal) != (_row.Token, _row.Renewal) || timeline != _timeline) (_changedAt, _freeSince) = (now, null);
         (_row, _timeline) = (row, timeline);
-        _freeSince = ControllerRule.IsFree(row, now - _changedAt, roster, times, MayBeOld) ? _freeSince ?? now : null;
-        _succession = plan.Succession(roster, row);
-        foreach (var gone in _upSince.Keys.Except(_succession.Select(l => l.Id)).ToList()) _upSince.Remove(gone);
-        foreach (var life in _succession) _upSince.TryAdd(life.Id, now);
+        _freeSince = ControllerRule.IsFree(row, now - _changedAt, snapshot, times, MayBeOld) ? _freeSince ?? now : null;
+        _succession = plan.Succession(snapshot, row);
+        foreach (var gone in _upSince.Keys.Except(_succession.Select(entry => entry.Id)).ToList()) _upSince.Remove(gone);
+        foreach (var incarnation in _succession) _upSince.TryAdd(incarnation.Id, now);
     }
 
     /// <summary>What the rule is asked with. <see cref="Saw"/> comes before.</summary>
@@ -41,6 +41,6 @@ internal sealed class ControllerMemory(ControllerPlan plan, ControllerTimes time
         MayHost = mayHost,
         FreeFor = now - _freeSince,
         Own = own,
-        Succession = [.. _succession.Select(l => new HostSight(l.Name, l.Id, now - _upSince[l.Id], plan.TierOf(l)))],
+        Succession = [.. _succession.Select(row => new HostSight(row.Name, row.Id, now - _upSince[row.Id], plan.TierOf(row)))],
     };
 }

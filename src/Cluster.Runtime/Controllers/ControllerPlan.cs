@@ -15,41 +15,41 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
     /// <summary>Also where fail-over is off: somebody must tell of the loss.</summary>
     public bool AlwaysFailsOver { get; init; }
 
-    public SingletonMode ModeIn(Roster roster) => Hosts.IsEmpty && Mode == SingletonMode.Sticky ? roster.Live.Options.Failover.Mode : Mode;
+    public SingletonMode ModeIn(MembershipSnapshot snapshot) => Hosts.IsEmpty && Mode == SingletonMode.Sticky ? snapshot.Live.Options.Failover.Mode : Mode;
 
     /// <summary>A host of a lower tier gets it at once, whatever the mode.</summary>
-    public int TierOf(Life life) => !Hosts.IsEmpty ? 0 : life.FreeBy is not null ? 2 : life.Mode == NodeMode.Controller ? 0 : 1;
+    public int TierOf(Incarnation incarnation) => !Hosts.IsEmpty ? 0 : incarnation.FreeBy is not null ? 2 : incarnation.Mode == NodeMode.Controller ? 0 : 1;
 
     /// <summary>Members that may run it now, the one that should first.</summary>
-    public ImmutableArray<Life> Succession(Roster roster, ControllerRow row)
+    public ImmutableArray<Incarnation> Succession(MembershipSnapshot snapshot, ControllerRow row)
     {
-        var order = Hosts.IsEmpty ? CommaList.Split(roster.Live.Options.Failover.Prefer) : Hosts;
-        var hosts = roster.In.Where(l => row.Hosts.Contains(l.Id) && (Hosts.IsEmpty || Hosts.Contains(l.Name)))
-            .OrderBy(TierOf).ThenBy(l => Hosts.IsEmpty && l.Has(Life.NoLan));
+        var order = Hosts.IsEmpty ? CommaList.Split(snapshot.Live.Options.Failover.Prefer) : Hosts;
+        var hosts = snapshot.Members.Where(entry => row.Hosts.Contains(entry.Id) && (Hosts.IsEmpty || Hosts.Contains(entry.Name)))
+            .OrderBy(TierOf).ThenBy(entry => Hosts.IsEmpty && entry.Has(Incarnation.NoLan));
         return
         [
-            .. ModeIn(roster) == SingletonMode.LastOnline
-                ? hosts.ThenByDescending(l => l.Place)
-                : hosts.ThenBy(l => order.IndexOf(l.Name, 0, StringComparer.OrdinalIgnoreCase) is >= 0 and var at ? at : order.Length),
+            .. ModeIn(snapshot) == SingletonMode.LastOnline
+                ? hosts.ThenByDescending(entry => entry.Ordinal)
+                : hosts.ThenBy(entry => order.IndexOf(entry.Name, 0, StringComparer.OrdinalIgnoreCase) is >= 0 and var at ? at : order.Length),
         ];
     }
 
     /// <summary>Whether it waits for a node that stops in good order.</summary>
-    public bool WaitsAfterStop(Roster roster) => !AlwaysFailsOver && roster.Live.Options.Failover is not { Enabled: true, AtShutdown: true };
+    public bool WaitsAfterStop(MembershipSnapshot snapshot) => !AlwaysFailsOver && snapshot.Live.Options.Failover is not { Enabled: true, AtShutdown: true };
 
     /// <summary>Whether others must leave it to the node that had it last, however free it is, unless they are wanted. Nobody waits for a worker while a node is in controller mode.</summary>
-    public bool WaitsForItsNode(ControllerRow row, Roster roster) =>
-        row.Node.Length > 0 && (row.Life == 0 ? WaitsAfterStop(roster) : !AlwaysFailsOver && !roster.Live.Options.Failover.Enabled)
-        && (!Hosts.IsEmpty || roster.Live.Options.Modes.GetValueOrDefault(row.Node) == NodeMode.Controller || !roster.In.Any(l => TierOf(l) == 0));
+    public bool WaitsForItsNode(ControllerRow row, MembershipSnapshot snapshot) =>
+        row.Node.Length > 0 && (row.IncarnationId == 0 ? WaitsAfterStop(snapshot) : !AlwaysFailsOver && !snapshot.Live.Options.Failover.Enabled)
+        && (!Hosts.IsEmpty || snapshot.Live.Options.Modes.GetValueOrDefault(row.Node) == NodeMode.Controller || !snapshot.Members.Any(entry => TierOf(entry) == 0));
 
     /// <summary>Why a node gets it, for people.</summary>
     /// <param name="taker">The node.</param>
     /// <param name="row">As it was before.</param>
-    /// <param name="roster">The members' rows.</param>
-    public string WhyTo(Life taker, ControllerRow row, Roster roster) =>
+    /// <param name="snapshot">The members' rows.</param>
+    public string WhyTo(Incarnation taker, ControllerRow row, MembershipSnapshot snapshot) =>
         row.Token == 0 ? "it was the first that could run it"
         : row.Wanted == taker.Name ? (Hosts.IsEmpty && taker.Mode == NodeMode.Controller ? "it is in controller mode" : "it was switched, given back, or its node is draining")
-        : row.Life == 0 ? "its node had stopped, or could not start it"
-        : roster.Find(row.Life) is { State: LifeState.Out } former ? $"{former.Name} is down: {former.Why}"
+        : row.IncarnationId == 0 ? "its node had stopped, or could not start it"
+        : snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } former ? $"{former.Name} is down: {former.DownReason}"
         : $"{row.Node} did not renew its term";
 }

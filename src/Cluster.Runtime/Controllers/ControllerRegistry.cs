@@ -23,7 +23,7 @@ internal sealed class ControllerRegistry(IConfigurationSection settings, bool is
     public ControllerHost? Host { get; set; }
 
     /// <summary>The incarnation that runs <see cref="NodeController"/>; 0 for none.</summary>
-    public long NodeControllerLife => RowOf(NodeController)?.Life ?? 0;
+    public long NodeControllerIncarnationId => RowOf(NodeController)?.IncarnationId ?? 0;
 
     /// <summary>As it was read last; null if it is not known yet.</summary>
     public ControllerRow? RowOf(string name) => Host?.Rows.FirstOrDefault(row => row.Name == name);

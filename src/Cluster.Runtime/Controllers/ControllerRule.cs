@@ -8,7 +8,7 @@ internal static class ControllerRule
 {
     public static ControllerStep Next(ControllerSight sight, SingletonMode mode, ControllerTimes times)
     {
-        var isMine = sight.Row.Life == sight.Self;
+        var isMine = sight.Row.IncarnationId == sight.Self;
         if (sight.Own is { } own && !(isMine && sight.Row.Token == own.Token))
         {
             // Nobody begins here before what ran here has ended.
@@ -26,25 +26,25 @@ internal static class ControllerRule
     /// <summary>Whether nobody can run it by this row.</summary>
     /// <param name="row">As it was read last.</param>
     /// <param name="stillFor">For how long it has been so.</param>
-    /// <param name="roster">What the store says of its holder.</param>
+    /// <param name="snapshot">What the store says of its holder.</param>
     /// <param name="times">When it counts.</param>
     /// <param name="mayBeOld"><see cref="ControllerSight.MayBeOld"/>.</param>
-    public static bool IsFree(ControllerRow row, TimeSpan stillFor, Roster roster, ControllerTimes times, bool mayBeOld) =>
-        stillFor >= times.TakenAfter || (!mayBeOld && row.Life == 0)
+    public static bool IsFree(ControllerRow row, TimeSpan stillFor, MembershipSnapshot snapshot, ControllerTimes times, bool mayBeOld) =>
+        stillFor >= times.TakenAfter || (!mayBeOld && row.IncarnationId == 0)
         // One that was declared out for another reason may live, and have to read it yet.
-        || (!mayBeOld && stillFor >= times.DeadAfter && roster.Find(row.Life) is { State: LifeState.Out } life && OutReasons.HasEnded(life.Why));
+        || (!mayBeOld && stillFor >= times.DeadAfter && snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } incarnation && DownReasons.IsCrash(incarnation.DownReason));
 
     /// <summary>Where it would be better than here; null for nowhere.</summary>
     public static HostSight? Preferred(ControllerSight sight, SingletonMode mode, ControllerTimes times)
     {
         if (sight.Own is not { } own || sight.Succession.IsEmpty) return null;
-        if (sight.Succession[0].Tier < sight.Succession.FirstOrDefault(h => h.Life == sight.Self)?.Tier) return own.HeldFor >= times.KnownAfter ? sight.Succession[0] : null;
+        if (sight.Succession[0].Tier < sight.Succession.FirstOrDefault(h => h.IncarnationId == sight.Self)?.Tier) return own.HeldFor >= times.KnownAfter ? sight.Succession[0] : null;
         return mode switch
         {
             // Whoever was chosen by a switch keeps it for as long.
-            SingletonMode.PreferFirst when sight.GivesBack && own.HeldFor >= times.SettledAfter => sight.Succession.TakeWhile(h => h.Life != sight.Self).FirstOrDefault(h => h.UpFor >= times.SettledAfter),
+            SingletonMode.PreferFirst when sight.GivesBack && own.HeldFor >= times.SettledAfter => sight.Succession.TakeWhile(h => h.IncarnationId != sight.Self).FirstOrDefault(h => h.UpFor >= times.SettledAfter),
             // One that was there already when this host took over was passed by then.
-            SingletonMode.LastOnline when sight.Succession[0] is var last && last.Life != sight.Self && last.UpFor < own.HeldFor => last,
+            SingletonMode.LastOnline when sight.Succession[0] is var last && last.IncarnationId != sight.Self && last.UpFor < own.HeldFor => last,
             _ => null,
         };
     }
@@ -52,7 +52,7 @@ internal static class ControllerRule
     private static ControllerStep Holding(ControllerSight sight, OwnTerm own, SingletonMode mode, ControllerTimes times)
     {
         var wanted = sight.Row.Wanted;
-        var canGo = wanted.Length > 0 && sight.Succession.Any(h => h.Name == wanted && h.Life != sight.Self);
+        var canGo = wanted.Length > 0 && sight.Succession.Any(h => h.Name == wanted && h.IncarnationId != sight.Self);
         if (!sight.MayHost || canGo)
         {
             if (own.HasEnded) return ControllerStep.Release;
@@ -78,7 +78,7 @@ internal static class ControllerRule
     private static int? RankOf(ControllerSight sight)
     {
         var order = sight.Succession.Where(h => !sight.WaitsForItsNode || h.Name == sight.Row.Node || h.Name == sight.Row.Wanted)
-            .OrderByDescending(h => h.Name == sight.Row.Wanted).Select(h => h.Life).ToList();
+            .OrderByDescending(h => h.Name == sight.Row.Wanted).Select(h => h.IncarnationId).ToList();
         return order.IndexOf(sight.Self) is >= 0 and var rank ? rank : null;
     }
 }

@@ -9,7 +9,7 @@ namespace ActorCluster.Controllers;
 
 /// <summary>One controller on this node: carries out what <see cref="ControllerRule"/> decides.</summary>
 /// <remarks>Not thread-safe.</remarks>
-internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes times, ControllerStore store, Life self, IServiceScopeFactory scopes, Action wake, Action<string> endProcess, ILogger log)
+internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes times, ControllerStore store, Incarnation self, IServiceScopeFactory scopes, Action wake, Action<string> endProcess, ILogger log)
 {
     private readonly ControllerMemory _memory = new(setup.Plan, times);
     private readonly RestartPause _pause = new(TimeSpan.FromSeconds(0.5));
@@ -34,22 +34,22 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
 
     /// <summary>One step; true if the next should follow at once.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer. The next look at the row tells what came of it.</exception>
-    public async Task<bool> TurnAsync(ControllerRow row, Roster roster, bool mayHost, bool isToldToStop = false)
+    public async Task<bool> TurnAsync(ControllerRow row, MembershipSnapshot snapshot, bool mayHost, bool isToldToStop = false)
     {
         var now = Now;
-        _memory.Saw(row, roster, store.Timeline, now);
-        if (_work?.Ended.IsCompleted == true && (row.Life, row.Token) != (self.Id, _work.Term.Token)) _work = null;
+        _memory.Saw(row, snapshot, store.Timeline, now);
+        if (_work?.Ended.IsCompleted == true && (row.IncarnationId, row.Token) != (self.Id, _work.Term.Token)) _work = null;
         LookAfterWork(now);
         var sight = _memory.Sight(self.Id, mayHost, Own(now), now) with
         {
-            WaitsForItsNode = Plan.WaitsForItsNode(row, roster),
-            GivesBack = roster.Live.Options.Failover.GivesBackAt(TimeOnly.FromTimeSpan(times.Clock.GetLocalNow().TimeOfDay)),
+            WaitsForItsNode = Plan.WaitsForItsNode(row, snapshot),
+            GivesBack = snapshot.Live.Options.Failover.GivesBackAt(TimeOnly.FromTimeSpan(times.Clock.GetLocalNow().TimeOfDay)),
         };
         WarnWhereNobodyMay(sight);
-        switch (ControllerRule.Next(sight, Plan.ModeIn(roster), times))
+        switch (ControllerRule.Next(sight, Plan.ModeIn(snapshot), times))
         {
             case ControllerStep.Take:
-                return await TakeAsync(row, roster).ConfigureAwait(false);
+                return await TakeAsync(row, snapshot).ConfigureAwait(false);
             case ControllerStep.Renew:
                 await RenewAsync(row).ConfigureAwait(false);
                 return false;
@@ -62,11 +62,11 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
                 _work.Lose();
                 return false;
             case ControllerStep.Release:
-                await store.ReleaseAsync(row, keepsName: !mayHost && !IsUnfit && (isToldToStop ? Plan.WaitsAfterStop(roster) : sight.WaitsForItsNode)).ConfigureAwait(false);
+                await store.ReleaseAsync(row, keepsName: !mayHost && !IsUnfit && (isToldToStop ? Plan.WaitsAfterStop(snapshot) : sight.WaitsForItsNode)).ConfigureAwait(false);
                 _work = null;
                 return true;
             case ControllerStep.Prefer:
-                return await store.WantAsync(row, ControllerRule.Preferred(sight, Plan.ModeIn(roster), times)!.Name).ConfigureAwait(false);
+                return await store.WantAsync(row, ControllerRule.Preferred(sight, Plan.ModeIn(snapshot), times)!.Name).ConfigureAwait(false);
             case ControllerStep.Stay:
                 return await store.WantAsync(row, "").ConfigureAwait(false);
             default:
@@ -118,15 +118,15 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
         _isMissed = isMissed;
     }
 
-    private async Task<bool> TakeAsync(ControllerRow row, Roster roster)
+    private async Task<bool> TakeAsync(ControllerRow row, MembershipSnapshot snapshot)
     {
         var asked = Now; // Before the call: nobody else's wait can have begun earlier.
         var token = row.NextToken(store.Timeline);
         if (!await store.TakeAsync(row, self.Name, self.Id).ConfigureAwait(false)) return false;
-        if (row.Life != self.Id)
+        if (row.IncarnationId != self.Id)
         {
             _heldSince = asked;
-            Came?.Invoke(token, Plan.WhyTo(roster.Find(self.Id) ?? self, row, roster));
+            Came?.Invoke(token, Plan.WhyTo(snapshot.Find(self.Id) ?? self, row, snapshot));
         }
         (_renewedAt, _beginsAgainAt) = (asked, null);
         log.Begins(Plan.Name, token);

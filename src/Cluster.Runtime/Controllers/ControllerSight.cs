@@ -43,7 +43,7 @@ internal sealed record OwnTerm(long Token, bool HasEnded, bool IsToldToStop, boo
 
 /// <summary>A member that may run it.</summary>
 /// <param name="Name">Of the node.</param>
-/// <param name="Life">Its life.</param>
+/// <param name="IncarnationId">Its life.</param>
 /// <param name="UpFor">For how long this host has seen that it is ready.</param>
 /// <param name="Tier"><see cref="ControllerPlan.TierOf"/>.</param>
-internal sealed record HostSight(string Name, long Life, TimeSpan UpFor, int Tier = 0);
+internal sealed record HostSight(string Name, long IncarnationId, TimeSpan UpFor, int Tier = 0);

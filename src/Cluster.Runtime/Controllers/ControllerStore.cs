@@ -11,14 +11,14 @@ internal sealed class ControllerStore : IAsyncDisposable
     private readonly StoreLine _line;
     private readonly string _rows;
     private readonly string _hosts;
-    private readonly string _lives;
+    private readonly string _incarnations;
     private readonly string _isMember;
 
     public ControllerStore(StoreAddress store)
     {
         _line = new StoreLine(store, store.IsPostgres ? ReadTimelineAsync : null);
-        (_rows, _hosts, _lives) = (store.Table("ac_controller"), store.Table("ac_controller_host"), store.Table("ac_life"));
-        _isMember = $"EXISTS (SELECT 1 FROM {_lives} WHERE id = @life AND state = 'In')";
+        (_rows, _hosts, _incarnations) = (store.Table("ac_controller"), store.Table("ac_controller_host"), store.Table("ac_life"));
+        _isMember = $"EXISTS (SELECT 1 FROM {_incarnations} WHERE id = @life AND state = 'In')";
     }
 
     /// <summary>Of the database that answered last: changes where a standby has taken its place, which breaks each connection; empty where that cannot be told.</summary>
@@ -41,7 +41,7 @@ internal sealed class ControllerStore : IAsyncDisposable
         foreach (var (row, host) in read)
         {
             if (rows.Count == 0 || rows[^1].Name != row.Name) rows.Add(row);
-            if (host is { } life) rows[^1] = rows[^1] with { Hosts = rows[^1].Hosts.Add(life) };
+            if (host is { } incarnationId) rows[^1] = rows[^1] with { Hosts = rows[^1].Hosts.Add(incarnationId) };
         }
 
         return rows.ToImmutable();
@@ -49,35 +49,35 @@ internal sealed class ControllerStore : IAsyncDisposable
 
     /// <summary>This life is ready to run a controller, which may be new. False: it says so already, or is no member.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again.</exception>
-    public async Task<bool> EnterAsync(string name, long life)
+    public async Task<bool> EnterAsync(string name, long incarnationId)
     {
-        await ChangeAsync($"DELETE FROM {_hosts} WHERE life NOT IN (SELECT id FROM {_lives} WHERE state = 'In')").ConfigureAwait(false);
+        await ChangeAsync($"DELETE FROM {_hosts} WHERE life NOT IN (SELECT id FROM {_incarnations} WHERE state = 'In')").ConfigureAwait(false);
         await ChangeAsync($"INSERT INTO {_rows} VALUES(@name, '', 0, 0, 0, '', '') ON CONFLICT DO NOTHING", ("name", name)).ConfigureAwait(false);
-        return await ChangeAsync($"INSERT INTO {_hosts} SELECT @name, @life WHERE {_isMember} ON CONFLICT DO NOTHING", ("name", name), ("life", life)).ConfigureAwait(false);
+        return await ChangeAsync($"INSERT INTO {_hosts} SELECT @name, @life WHERE {_isMember} ON CONFLICT DO NOTHING", ("name", name), ("life", incarnationId)).ConfigureAwait(false);
     }
 
     /// <summary>This life runs it no more, once what runs has ended: nobody need wait for it.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again.</exception>
-    public Task<bool> LeaveAsync(string name, long life) => ChangeAsync($"DELETE FROM {_hosts} WHERE name = @name AND life = @life", ("name", name), ("life", life));
+    public Task<bool> LeaveAsync(string name, long incarnationId) => ChangeAsync($"DELETE FROM {_hosts} WHERE name = @name AND life = @life", ("name", name), ("life", incarnationId));
 
     /// <summary>Begins the next term with this life as its holder. False: the row has changed since it was seen, or the life is no member.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; the row may be taken.</exception>
-    public Task<bool> TakeAsync(ControllerRow seen, string node, long life) => ChangeAsync(
+    public Task<bool> TakeAsync(ControllerRow seen, string node, long incarnationId) => ChangeAsync(
         $"""
         UPDATE {_rows} SET node = @node, life = @life, token = @next, renewal = renewal + 1, wanted = '', timeline = @timeline
         WHERE name = @name AND token = @token AND renewal = @renewal AND {_isMember}
         """,
-        ("name", seen.Name), ("token", seen.Token), ("renewal", seen.Renewal), ("next", seen.NextToken(Timeline)), ("timeline", Timeline), ("node", node), ("life", life));
+        ("name", seen.Name), ("token", seen.Token), ("renewal", seen.Renewal), ("next", seen.NextToken(Timeline)), ("timeline", Timeline), ("node", node), ("life", incarnationId));
 
     /// <summary>The holder goes on. False: it holds the row no more, or was declared out.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; the row may be renewed.</exception>
-    public Task<bool> RenewAsync(string name, long token, long life) =>
-        ChangeAsync($"UPDATE {_rows} SET renewal = renewal + 1, timeline = @timeline WHERE name = @name AND token = @token AND life = @life AND {_isMember}", ("timeline", Timeline), ("name", name), ("token", token), ("life", life));
+    public Task<bool> RenewAsync(string name, long token, long incarnationId) =>
+        ChangeAsync($"UPDATE {_rows} SET renewal = renewal + 1, timeline = @timeline WHERE name = @name AND token = @token AND life = @life AND {_isMember}", ("timeline", Timeline), ("name", name), ("token", token), ("life", incarnationId));
 
     /// <summary>The holder that was seen gives the row back; whoever is wanted there may take it first.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; the row may be free.</exception>
     public Task<bool> ReleaseAsync(ControllerRow seen, bool keepsName = false) =>
-        ChangeAsync($"UPDATE {_rows} SET node = {(keepsName ? "node" : "''")}, life = 0, renewal = renewal + 1 WHERE name = @name AND token = @token AND life = @life", ("name", seen.Name), ("token", seen.Token), ("life", seen.Life));
+        ChangeAsync($"UPDATE {_rows} SET node = {(keepsName ? "node" : "''")}, life = 0, renewal = renewal + 1 WHERE name = @name AND token = @token AND life = @life", ("name", seen.Name), ("token", seen.Token), ("life", seen.IncarnationId));
 
     /// <summary>Writes down to which node the term that was seen is to go; empty for none. False: the term is over, or somebody else wants something.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>

@@ -3,7 +3,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Events;
 
 /// <summary>Where something is, since when, where it was before, and why. For people: nothing is decided by it.</summary>
-internal sealed record Home(string Name, string Node, long Life, string Why, string Before = "", DateTimeOffset Since = default);
+internal sealed record Home(string Name, string Node, long IncarnationId, string Why, string Before = "", DateTimeOffset Since = default);
 
 /// <summary>One <see cref="Home"/> for each shard of rooms, each media room and each controller.</summary>
 internal sealed class HomeTable(StoreAddress store, StoreSession db, string kind)
@@ -28,7 +28,7 @@ internal sealed class HomeTable(StoreAddress store, StoreSession db, string kind
         INSERT INTO {_table} AS home VALUES(@kind, @name, @node, @life, @why, '', {store.Sql.NowMs}) ON CONFLICT (kind, name)
         DO UPDATE SET former = home.node, node = excluded.node, life = excluded.life, why = excluded.why, since = excluded.since WHERE home.life <> excluded.life
         """,
-        ("kind", kind), ("name", home.Name), ("node", home.Node), ("life", home.Life), ("why", home.Why))));
+        ("kind", kind), ("name", home.Name), ("node", home.Node), ("life", home.IncarnationId), ("why", home.Why))));
 
     /// <param name="names">A query for those that stay.</param>
     public Task KeepAsync(string names) => db.RunAsync($"DELETE FROM {_table} WHERE kind = @kind AND name NOT IN ({names})", ("kind", kind));

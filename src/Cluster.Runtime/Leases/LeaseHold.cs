@@ -10,7 +10,7 @@ namespace ActorCluster.Leases;
 /// <param name="AskedAt">Before the statement that renewed it last: the store counts from later.</param>
 /// <param name="Lock">What showed then that this process lives.</param>
 /// <param name="Lost">Told once if it ends without having been given back.</param>
-internal sealed record LeaseHold(LeaseSettings Lease, long Token, long AskedAt, LifeLock Lock, Action<Exception?>? Lost)
+internal sealed record LeaseHold(LeaseSettings Lease, long Token, long AskedAt, LivenessLock Lock, Action<Exception?>? Lost)
 {
     public bool IsDue => Stopwatch.GetElapsedTime(AskedAt) >= Times.HeartbeatInterval;
 

@@ -72,9 +72,9 @@ internal sealed class LeaseRenewer
             if (wishes.Count == 0 && due.Count == 0) continue;
             try
             {
-                var life = await table.EnterAsync().ConfigureAwait(false);
-                await RenewAsync(table, life, due).ConfigureAwait(false);
-                await GrantAsync(table, life, wishes).ConfigureAwait(false);
+                var liveness = await table.EnterAsync().ConfigureAwait(false);
+                await RenewAsync(table, liveness, due).ConfigureAwait(false);
+                await GrantAsync(table, liveness, wishes).ConfigureAwait(false);
                 _isFailing = false;
             }
             catch (Exception cause)
@@ -113,7 +113,7 @@ internal sealed class LeaseRenewer
         return true;
     }
 
-    private async Task RenewAsync(LeaseTable table, LifeLock life, List<LeaseSettings> due)
+    private async Task RenewAsync(LeaseTable table, LivenessLock liveness, List<LeaseSettings> due)
     {
         if (due.Count == 0) return;
         var askedAt = Stopwatch.GetTimestamp();
@@ -121,11 +121,11 @@ internal sealed class LeaseRenewer
         lock (_lock)
         {
             Lose(hold => kept.GetValueOrDefault(hold.Lease.LeaseName) != hold.Token, "the database lists another holder");
-            foreach (var (name, hold) in _holds.Where(h => h.Value.IsSure).ToList()) _holds[name] = hold with { AskedAt = askedAt, Lock = life };
+            foreach (var (name, hold) in _holds.Where(h => h.Value.IsSure).ToList()) _holds[name] = hold with { AskedAt = askedAt, Lock = liveness };
         }
     }
 
-    private async Task GrantAsync(LeaseTable table, LifeLock life, List<LeaseWish> wishes)
+    private async Task GrantAsync(LeaseTable table, LivenessLock liveness, List<LeaseWish> wishes)
     {
         await table.ReleaseAsync([.. wishes.Where(w => !w.Takes).Select(w => w.Lease)]).ConfigureAwait(false);
         var askedAt = Stopwatch.GetTimestamp();
@@ -135,7 +135,7 @@ internal sealed class LeaseRenewer
             Lose(hold => taken.ContainsKey(hold.Lease.LeaseName), "it could not be renewed in time");
             foreach (var wish in wishes)
             {
-                var hold = taken.TryGetValue(wish.Lease.LeaseName, out var token) ? new LeaseHold(wish.Lease, token, askedAt, life, wish.Lost) : null;
+                var hold = taken.TryGetValue(wish.Lease.LeaseName, out var token) ? new LeaseHold(wish.Lease, token, askedAt, liveness, wish.Lost) : null;
                 if (hold is { IsSure: false }) wish.Answer.TrySetException(new LeaseTimeoutException("The database took longer than the lease lasts."));
                 // The row of one who has given up is not renewed, and runs out.
                 else if (wish.Answer.TrySetResult(hold is not null || !wish.Takes) && hold is not null) _holds[wish.Lease.LeaseName] = hold;

@@ -13,7 +13,7 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
 
     public static readonly Migration Schema = new("leases", 1, Statements);
 
-    private readonly long _life = Life.NewId();
+    private readonly long _incarnationId = Incarnation.NewId();
     private readonly StoreLine _line = new(store);
     private readonly string _rows = store.Table(Name);
     private readonly string _now = store.Sql.NowMs;
@@ -25,7 +25,7 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
     /// <summary>The lock's session may end without a word to this process. A lock that is free while its life still writes must prove nothing later.</summary>
     private readonly string _server = store.IsPostgres ? "(SELECT CASE WHEN pg_try_advisory_xact_lock(@life) THEN 0 ELSE @server END)" : "@server";
 
-    private LifeLock? _lock;
+    private LivenessLock? _lock;
 
     /// <summary>Times are milliseconds since 1970. From <c>doubted</c> on, a free lock on <c>server</c> proves that the life has ended. Rows stay, for their tokens.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
@@ -38,20 +38,20 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
 
     /// <summary>Makes the table and takes this life's lock, where they are missing. To be called before each of the others.</summary>
     /// <exception cref="Hosting.ClusterStartException">The store cannot be used.</exception>
-    public async Task<LifeLock> EnterAsync()
+    public async Task<LivenessLock> EnterAsync()
     {
         if (_lock is { IsHeld: true }) return _lock;
         // Whoever was given the table need not have the right to make it.
         if (_lock is null && !(store.IsPostgres && await _line.ReadAsync(db => db.CountAsync("SELECT count(to_regclass(@rows))", ("rows", _rows))).ConfigureAwait(false) > 0))
             await StorePreparation.RunAsync(store, [Schema], reason => throw new StoreUnavailableException(reason, null)).ConfigureAwait(false);
-        return _lock = await _line.ReadAsync(_ => LifeLock.TakeAsync(store, _life)).ConfigureAwait(false);
+        return _lock = await _line.ReadAsync(_ => LivenessLock.TakeAsync(store, _incarnationId)).ConfigureAwait(false);
     }
 
     /// <summary>Takes those that nobody else holds, each name once; returns their tokens.</summary>
     public async Task<Dictionary<string, long>> TakeAsync(IReadOnlyCollection<LeaseSettings> leases)
     {
         var holders = await RunAsync(leases, $"SELECT name, life FROM {_rows} JOIN asked ON name = lease WHERE life <> @life AND until > {_now} AND doubted <= {_now}").ConfigureAwait(false);
-        foreach (var life in holders.Values.Distinct()) await FreeIfEndedAsync(life).ConfigureAwait(false);
+        foreach (var incarnationId in holders.Values.Distinct()) await FreeIfEndedAsync(incarnationId).ConfigureAwait(false);
         // Rows of others are not even locked: their holder's renewal must not wait.
         return await RunAsync(leases, $"""
             INSERT INTO {_rows} AS held SELECT lease, holder, @life, 1, {_now} + lasts, {_now} + doubt, {_server} FROM asked
@@ -76,11 +76,11 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
         return _line.DisposeAsync();
     }
 
-    private async Task FreeIfEndedAsync(long life)
+    private async Task FreeIfEndedAsync(long incarnationId)
     {
-        if (!store.IsPostgres && !LifeLock.IsFileFree(store, life)) return;
-        var proof = store.IsPostgres ? $"AND doubted <= {_now} AND server = {LifeLock.ThisServer} AND (SELECT pg_try_advisory_xact_lock(@life))" : "";
-        await _line.WriteAsync(db => db.RunAsync($"UPDATE {_rows} SET until = 0, life = 0 WHERE life = @life {proof}", ("life", life))).ConfigureAwait(false);
+        if (!store.IsPostgres && !LivenessLock.IsFileFree(store, incarnationId)) return;
+        var proof = store.IsPostgres ? $"AND doubted <= {_now} AND server = {LivenessLock.ThisServer} AND (SELECT pg_try_advisory_xact_lock(@life))" : "";
+        await _line.WriteAsync(db => db.RunAsync($"UPDATE {_rows} SET until = 0, life = 0 WHERE life = @life {proof}", ("life", incarnationId))).ConfigureAwait(false);
     }
 
     private async Task<Dictionary<string, long>> RunAsync(IReadOnlyCollection<LeaseSettings> leases, string sql, bool needsCommit = false)
@@ -91,6 +91,6 @@ internal sealed class LeaseTable(StoreAddress store) : IAsyncDisposable
         return (await (needsCommit ? _line.TransactAsync(AskAsync) : _line.WriteAsync(AskAsync)).ConfigureAwait(false)).ToDictionary();
 
         Task<List<(string, long)>> AskAsync(StoreSession db) => db.ReadAsync(
-            row => (row.GetString(0), row.GetInt64(1)), $"{_asked} {sql}", ("asked", asked.ToJsonString()), ("life", _life), ("server", _lock!.Server));
+            row => (row.GetString(0), row.GetInt64(1)), $"{_asked} {sql}", ("asked", asked.ToJsonString()), ("life", _incarnationId), ("server", _lock!.Server));
     }
 }

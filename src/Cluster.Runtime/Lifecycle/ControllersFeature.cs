@@ -18,19 +18,19 @@ internal sealed class ControllersFeature(NodeState node, ControllerRegistry cont
     }
 
     /// <summary>From here on the proxies of singleton actors find those that run on other nodes.</summary>
-    public override Task JoinedAsync(NodeContext context, NodeLife life)
+    public override Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
         if (controllers.Setups.IsEmpty || node.IsStopping) return Task.CompletedTask;
         controllers.Host = new ControllerHost(
-            controllers.Setups, life, node.Store, controllers.Times, context.Services.GetRequiredService<IServiceScopeFactory>(), node.Events,
+            controllers.Setups, membership, node.Store, controllers.Times, context.Services.GetRequiredService<IServiceScopeFactory>(), node.Events,
             context.Services.GetRequiredService<ILogger<ControllerHost>>());
         return Task.CompletedTask;
     }
 
-    public override void Serve(NodeContext context, NodeLife life)
+    public override void Serve(NodeContext context, MembershipAgent membership)
     {
         node.Meters.Show(
-            "controllers.held", "controller", "Controllers that run here.", () => controllers.Host?.Rows.Count(row => row.Life == life.Self.Id) ?? 0);
+            "controllers.held", "controller", "Controllers that run here.", () => controllers.Host?.Rows.Count(row => row.IncarnationId == membership.Self.Id) ?? 0);
         controllers.Host?.BeginHosting();
     }
 

@@ -16,40 +16,40 @@ internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature
 
     public override IEnumerable<string?> Warnings => [OfFrames(), .. base.Warnings];
 
-    public override async Task<NodeLife> CreateAsync(NodeContext context)
+    public override async Task<MembershipAgent> CreateAsync(NodeContext context)
     {
         var system = context.System;
         var cluster = Cluster.Get(system);
         if (cluster.DowningProvider is StoreDowningProvider)
         {
             var provided = await NodeSetup.Of(system)!.OfDowningProvider.Task.WaitAsync(context.Stopping).ConfigureAwait(false);
-            if (provided.Database == Node.Origin!.Here) return provided.Life;
+            if (provided.Database == Node.Origin!.Here) return provided.Membership;
         }
 
         var table = MembershipTable.At(Node.Store, Node.Times);
         var self = Node.NewRow(cluster);
-        var life = new NodeLife(system, table, self, new Following(cluster, table, self), DowningRules.Default, Node.Times, context.Log);
+        var membership = new MembershipAgent(system, table, self, new ExistingClusterJoiner(cluster, table, self), DowningRules.Default, Node.Times, context.Log);
         Action<Address> ignore = static _ => { };
-        system.ActorOf(Props.Create(() => new CrashEvidence(life.Suspect, ignore)), "actorcluster-crash-evidence");
-        return life;
+        system.ActorOf(Props.Create(() => new ConnectionFailureListener(membership.Suspect, ignore)), "actorcluster-crash-evidence");
+        return membership;
     }
 
-    public override void Joining(NodeContext context, NodeLife life)
+    public override void Joining(NodeContext context, MembershipAgent membership)
     {
-        base.Joining(context, life);
-        SameDatabase.Serve(context.System, life.Place);
+        base.Joining(context, membership);
+        SameDatabase.Serve(context.System, membership.Table);
     }
 
-    public override async Task JoinedAsync(NodeContext context, NodeLife life)
+    public override async Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
-        if (await SameDatabase.FindStrangerAsync(context.System, life.Self).WaitAsync(context.Stopping).ConfigureAwait(false) is { } stranger)
+        if (await SameDatabase.FindMemberOnOtherDatabaseAsync(context.System, membership.Self).WaitAsync(context.Stopping).ConfigureAwait(false) is { } stranger)
         {
             throw new ClusterStartException(
                 ExitCodes.StoreMismatch,
                 $"The member {stranger} uses another database than {StoreLocation.Describe(Node.Store)}. Give all nodes the same one with " +
                 "WithClusterStore; nodes on several machines need PostgreSQL.");
         }
-        await base.JoinedAsync(context, life).ConfigureAwait(false);
+        await base.JoinedAsync(context, membership).ConfigureAwait(false);
     }
 
     private string? OfFrames()

@@ -12,7 +12,7 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
 
     public override IReadOnlyList<Migration> Migrations => DatabaseCheck.Schema;
 
-    public override IEnumerable<string?> Warnings => [Node.Origin?.Warning, Node.Life?.Roster.Live.Refusal(isAnybodyIn: true)];
+    public override IEnumerable<string?> Warnings => [Node.Origin?.Warning, Node.Membership?.Snapshot.Live.Refusal(isAnybodyIn: true)];
 
     /// <summary>The node has compared its settings with the cluster's.</summary>
     public bool HasSharedSettings { get; private set; }
@@ -20,7 +20,7 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
     protected NodeState Node { get; } = node;
 
     /// <summary>Returns the node's incarnation. It is started after the stage <see cref="NodeFeature.Joining"/>.</summary>
-    public abstract Task<NodeLife> CreateAsync(NodeContext context);
+    public abstract Task<MembershipAgent> CreateAsync(NodeContext context);
 
     public override IPreparationStep Schema(NodeContext context) => _check;
 
@@ -30,20 +30,20 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
         return Task.CompletedTask;
     }
 
-    public override void Joining(NodeContext context, NodeLife life) => life.StoreWentBack += context.Log.WentBack;
+    public override void Joining(NodeContext context, MembershipAgent membership) => membership.StoreLostCommits += context.Log.WentBack;
 
-    public override async Task JoinedAsync(NodeContext context, NodeLife life)
+    public override async Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
-        await ShareSettingsAsync(context, life).ConfigureAwait(false);
+        await ShareSettingsAsync(context, membership).ConfigureAwait(false);
         context.WhileAlive.Start(Node.Events.RunAsync, context.Log);
         if (Node.Origin is { } origin && origin.Here != origin.Before) Node.Events.Note(db => origin.WriteAsync(db, Node.Store));
     }
 
-    public override void Serve(NodeContext context, NodeLife life)
+    public override void Serve(NodeContext context, MembershipAgent membership)
     {
         Node.Meters.Show(
             "node.serving", "node", "1 while this node is a member and reaches the database.", () => Node.State == HostState.Serving ? 1 : 0);
-        Node.Meters.Show("members.heard", "node", "Members that this node can reach, itself included.", () => life.Roster.In.Count(life.IsHeard));
+        Node.Meters.Show("members.heard", "node", "Members that this node can reach, itself included.", () => membership.Snapshot.Members.Count(membership.IsReachable));
     }
 
     public override async Task StoppedAsync()
@@ -53,11 +53,11 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
     }
 
     /// <summary>Adds this node's values to the shared settings, and waits until it has read the result.</summary>
-    private async Task ShareSettingsAsync(NodeContext context, NodeLife life)
+    private async Task ShareSettingsAsync(NodeContext context, MembershipAgent membership)
     {
         var own = LiveOptions.Of(Node.Options);
-        var shared = life.Roster.Live;
-        while (!life.Ended.IsCompleted && (WithOwn(shared) != shared || life.Roster.Live.Version < shared.Version))
+        var shared = membership.Snapshot.Live;
+        while (!membership.Ended.IsCompleted && (WithOwn(shared) != shared || membership.Snapshot.Live.Version < shared.Version))
         {
             try
             {
@@ -67,12 +67,12 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
             {
                 // The database heartbeat reports it.
             }
-            life.Wake();
+            membership.Wake();
             await Task.Delay(RetryAfter, context.Stopping).ConfigureAwait(false);
         }
-        foreach (var difference in life.Roster.Live.DifferencesTo(own)) context.Log.Differs(difference.Key, difference.Here, difference.Cluster);
+        foreach (var difference in membership.Snapshot.Live.DifferencesTo(own)) context.Log.Differs(difference.Key, difference.Here, difference.Cluster);
         HasSharedSettings = true;
 
-        LiveSettings WithOwn(LiveSettings settings) => settings.Joined(life.Roster.Cluster, life.Self.Name, own);
+        LiveSettings WithOwn(LiveSettings settings) => settings.Joined(membership.Snapshot.Cluster, membership.Self.Name, own);
     }
 }

@@ -28,22 +28,22 @@ internal abstract class NodeFeature
     public virtual Task BeforeJoiningAsync(NodeContext context) => Task.CompletedTask;
 
     /// <summary>The incarnation exists, and is about to look for the others.</summary>
-    public virtual void Joining(NodeContext context, NodeLife life)
+    public virtual void Joining(NodeContext context, MembershipAgent membership)
     {
     }
 
     /// <summary>The node is a member.</summary>
-    public virtual Task JoinedAsync(NodeContext context, NodeLife life) => Task.CompletedTask;
+    public virtual Task JoinedAsync(NodeContext context, MembershipAgent membership) => Task.CompletedTask;
 
     public virtual Task StartRegionsAsync(NodeContext context) => Task.CompletedTask;
 
-    public virtual Task RegionsStartedAsync(NodeContext context, NodeLife life) => Task.CompletedTask;
+    public virtual Task RegionsStartedAsync(NodeContext context, MembershipAgent membership) => Task.CompletedTask;
 
     /// <summary>The readiness probe: returns why the feature does not work yet, or null. It is repeated until it passes.</summary>
     public virtual Task<ProbeFailure?> ProbeAsync() => Task.FromResult<ProbeFailure?>(null);
 
     /// <summary>The node is ready and the application has started, so the node may take work that others could do.</summary>
-    public virtual void Serve(NodeContext context, NodeLife life)
+    public virtual void Serve(NodeContext context, MembershipAgent membership)
     {
     }
 

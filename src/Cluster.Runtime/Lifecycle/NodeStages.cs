@@ -85,7 +85,7 @@ internal sealed class NodeStages
         catch (ClusterStartException refused)
         {
             _context!.Log.Refused(refused.Message);
-            EndWith(new NodeEnd(refused.ExitCode, refused.Message, BeginsAnew: false));
+            EndWith(new NodeEnd(refused.ExitCode, refused.Message, Restarts: false));
         }
         catch (OperationCanceledException) when (IsToldToStop)
         {
@@ -96,7 +96,7 @@ internal sealed class NodeStages
             // Nobody awaits this start. A member without its regions would hold up the coordinators of all others.
             if (IsToldToStop || _node.IsStopping) return;
             _context!.Log.Failed(cause);
-            EndWith(new NodeEnd(ExitCodes.Invariant, cause.Message, BeginsAnew: false));
+            EndWith(new NodeEnd(ExitCodes.Invariant, cause.Message, Restarts: false));
         }
         if (_node.End is not { } end) return;
         if (_node.OwnsCluster && TestHost.Runs(_context!.Services)) throw new ClusterStartException(end.ExitCode, end.Reason);
@@ -107,7 +107,7 @@ internal sealed class NodeStages
     public Task StopServingAsync()
     {
         _node.IsStopping = true;
-        _node.Life?.BeginLeaving();
+        _node.Membership?.BeginLeaving();
         return _stoppedServing.Value;
     }
 
@@ -131,52 +131,52 @@ internal sealed class NodeStages
 
         await EachAsync(feature => feature.BeforeJoiningAsync(context)).ConfigureAwait(false);
         _node.WaitsFor = null;
-        if (await JoinAsync(context).ConfigureAwait(false) is not { } life) return;
+        if (await JoinAsync(context).ConfigureAwait(false) is not { } membership) return;
 
-        await EachAsync(feature => feature.JoinedAsync(context, life)).ConfigureAwait(false);
+        await EachAsync(feature => feature.JoinedAsync(context, membership)).ConfigureAwait(false);
         await Task.WhenAll(context.WarmUps).ConfigureAwait(false);
         await EachAsync(feature => feature.StartRegionsAsync(context)).ConfigureAwait(false);
-        await EachAsync(feature => feature.RegionsStartedAsync(context, life)).ConfigureAwait(false);
+        await EachAsync(feature => feature.RegionsStartedAsync(context, membership)).ConfigureAwait(false);
 
         // In the application's own cluster the probe may wait for other members for long, and controllers and jobs need no rooms.
-        if (!_node.OwnsCluster) ServeOnceStarted(context, life);
-        if (!await ProbeAsync(context, life).ConfigureAwait(false)) return;
+        if (!_node.OwnsCluster) ServeOnceStarted(context, membership);
+        if (!await ProbeAsync(context, membership).ConfigureAwait(false)) return;
         _node.WaitsFor = null;
         _node.IsReady = true;
-        if (_node.OwnsCluster) ServeOnceStarted(context, life);
+        if (_node.OwnsCluster) ServeOnceStarted(context, membership);
     }
 
     /// <returns>Null if the incarnation ended before it was a member.</returns>
-    private async Task<NodeLife?> JoinAsync(NodeContext context)
+    private async Task<MembershipAgent?> JoinAsync(NodeContext context)
     {
-        var life = await _membership.CreateAsync(context).ConfigureAwait(false);
-        foreach (var feature in _features) feature.Joining(context, life);
-        _node.Life = life;
-        life.Start();
-        _ = EndWithTheIncarnationAsync(context.System, life);
+        var membership = await _membership.CreateAsync(context).ConfigureAwait(false);
+        foreach (var feature in _features) feature.Joining(context, membership);
+        _node.Membership = membership;
+        membership.Start();
+        _ = EndWithTheIncarnationAsync(context.System, membership);
 
-        await Task.WhenAny(life.Joined, life.Ended).WaitAsync(context.Stopping).ConfigureAwait(false);
-        if (life.Joined.IsCompleted) return life;
-        EndWith(life.Ended.Result);
+        await Task.WhenAny(membership.Joined, membership.Ended).WaitAsync(context.Stopping).ConfigureAwait(false);
+        if (membership.Joined.IsCompleted) return membership;
+        EndWith(membership.Ended.Result);
         return null;
     }
 
     /// <summary>Clients are let in once every region has answered: the first call is the slowest, and a region may have no coordinator.</summary>
     /// <returns>False if only a restart of this node can help.</returns>
-    private async Task<bool> ProbeAsync(NodeContext context, NodeLife life)
+    private async Task<bool> ProbeAsync(NodeContext context, MembershipAgent membership)
     {
         var since = Stopwatch.GetTimestamp();
         foreach (var feature in _features)
         {
-            while (!life.Ended.IsCompleted && !_node.IsStopping && !IsToldToStop && await feature.ProbeAsync().ConfigureAwait(false) is { } failure)
+            while (!membership.Ended.IsCompleted && !_node.IsStopping && !IsToldToStop && await feature.ProbeAsync().ConfigureAwait(false) is { } failure)
             {
-                if (failure.IsOfTheDatabase || life.StoreFault is not null) since = Stopwatch.GetTimestamp();
+                if (failure.IsOfTheDatabase || membership.StoreFault is not null) since = Stopwatch.GetTimestamp();
                 if (!_node.OwnsCluster) context.Waits(failure.Reason); // The application's node is not ours to restart.
                 else if (failure.IsOfTheDatabase) context.WaitsForDatabase(failure.Reason);
                 _node.WaitsFor = failure.Reason;
                 if (_node.OwnsCluster && Stopwatch.GetElapsedTime(since) > ProbePassesWithin)
                 {
-                    var end = new NodeEnd(ExitCodes.Invariant, $"{failure.Reason}, for {ProbePassesWithin.TotalSeconds} s", BeginsAnew: true);
+                    var end = new NodeEnd(ExitCodes.Invariant, $"{failure.Reason}, for {ProbePassesWithin.TotalSeconds} s", Restarts: true);
                     context.Log.Ends(end.Reason);
                     EndWith(end);
                     return false;
@@ -188,16 +188,16 @@ internal sealed class NodeStages
     }
 
     /// <summary>An application whose start fails, as at a port that is in use, must not have taken controllers and jobs.</summary>
-    private void ServeOnceStarted(NodeContext context, NodeLife life) => (_host?.ApplicationStarted ?? new CancellationToken(canceled: true)).Register(() =>
+    private void ServeOnceStarted(NodeContext context, MembershipAgent membership) => (_host?.ApplicationStarted ?? new CancellationToken(canceled: true)).Register(() =>
     {
         if (_node.IsStopping) return;
-        foreach (var feature in _features) feature.Serve(context, life);
+        foreach (var feature in _features) feature.Serve(context, membership);
     });
 
     private void Restart(string why)
     {
         _context!.Log.Ends(why);
-        EndWith(new NodeEnd(ExitCodes.Down, why, BeginsAnew: true), isOurDecision: true);
+        EndWith(new NodeEnd(ExitCodes.Down, why, Restarts: true), isOurDecision: true);
         _ = Task.Run(() => _host?.StopApplication()); // The stop waits for the caller.
     }
 
@@ -208,7 +208,7 @@ internal sealed class NodeStages
         {
             // Another member may tell this node that it is down before it has read its row.
             if (_node.End is null && shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason)
-                EndWith(new NodeEnd(ExitCodes.Down, "other members downed it while it was running", BeginsAnew: true));
+                EndWith(new NodeEnd(ExitCodes.Down, "other members downed it while it was running", Restarts: true));
             await StopServingAsync().ConfigureAwait(false);
             return Akka.Done.Instance;
         });
@@ -217,7 +217,7 @@ internal sealed class NodeStages
         shutdown.AddTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate, "actorcluster-stop", async () =>
         {
             foreach (var feature in _features.Reverse()) await feature.LeftAsync().ConfigureAwait(false);
-            if (_node.Life is { } life) await life.DisposeAsync().ConfigureAwait(false);
+            if (_node.Membership is { } membership) await membership.DisposeAsync().ConfigureAwait(false);
             await _stopped.Value.ConfigureAwait(false);
             return Akka.Done.Instance;
         });
@@ -238,10 +238,10 @@ internal sealed class NodeStages
     }
 
     /// <summary>A downed node stops at once, never gracefully: its rooms run elsewhere already.</summary>
-    private async Task EndWithTheIncarnationAsync(ActorSystem system, NodeLife life)
+    private async Task EndWithTheIncarnationAsync(ActorSystem system, MembershipAgent membership)
     {
-        var end = await life.Ended.ConfigureAwait(false);
-        if (end.ExitCode == ExitCodes.Left || !life.Joined.IsCompleted) return; // A failed start is stopped by its starter.
+        var end = await membership.Ended.ConfigureAwait(false);
+        if (end.ExitCode == ExitCodes.Left || !membership.Joined.IsCompleted) return; // A failed start is stopped by its starter.
         EndWith(end);
         if (!_node.OwnsCluster)
         {

@@ -23,7 +23,7 @@ internal sealed class OwnClusterFeature : MembershipFeature
     {
         _controllers = controllers;
         _secret = secret;
-        Ways = new LinkWays(secret, () => node.Life is { Joined.IsCompleted: true } life ? life.Roster.Lives : [], address => node.Life?.Suspect(address));
+        Ways = new LinkWays(secret, () => node.Membership is { Joined.IsCompleted: true } membership ? membership.Snapshot.Incarnations : [], address => node.Membership?.Suspect(address));
     }
 
     public LinkWays Ways { get; }
@@ -53,7 +53,7 @@ internal sealed class OwnClusterFeature : MembershipFeature
         }
     }
 
-    public override Task<NodeLife> CreateAsync(NodeContext context)
+    public override Task<MembershipAgent> CreateAsync(NodeContext context)
     {
         var system = context.System;
         var cluster = Cluster.Get(system);
@@ -62,35 +62,35 @@ internal sealed class OwnClusterFeature : MembershipFeature
         Rules = DowningRules.Of(Downing, context.Services.GetService<ISplitBrainResolver>()) with
         {
             WitnessesSeen = Witnesses.SeenWithin,
-            IsSpared = Downing.Strict ? life => life.Id == _controllers.NodeControllerLife : null,
+            IsSpared = Downing.Strict ? incarnation => incarnation.Id == _controllers.NodeControllerIncarnationId : null,
         };
 
         var table = MembershipTable.At(Node.Store, Node.Times);
         var self = Node.NewRow(cluster);
-        var original = Node.Origin!.HasMoved ? new OriginalWait(address => Ways.Transport!.Dialler.ReachesAsync(Address.Parse(address))) : null;
-        var joining = new Joining(system, cluster, table, self, Rules.Shared(Downing), _secret.Marks, Node.Options, Task.WhenAll(context.WarmUps), original);
-        return Task.FromResult(new NodeLife(system, table, self, joining, Rules, Node.Times, context.Log) { AdmitsOnlyRegistered = true });
+        var original = Node.Origin!.HasMoved ? new OriginalClusterWait(address => Ways.Transport!.Dialler.ReachesAsync(Address.Parse(address))) : null;
+        var joining = new OwnClusterJoiner(system, cluster, table, self, Rules.Shared(Downing), _secret.Fingerprints, Node.Options, Task.WhenAll(context.WarmUps), original);
+        return Task.FromResult(new MembershipAgent(system, table, self, joining, Rules, Node.Times, context.Log) { AdmitsOnlyRegistered = true });
     }
 
-    public override void Joining(NodeContext context, NodeLife life)
+    public override void Joining(NodeContext context, MembershipAgent membership)
     {
-        base.Joining(context, life);
-        context.System.ActorOf(Props.Create(() => new CrashEvidence(life.Suspect, life.Shunned)), "crash-evidence");
+        base.Joining(context, membership);
+        context.System.ActorOf(Props.Create(() => new ConnectionFailureListener(membership.Suspect, membership.QuarantinedBy)), "crash-evidence");
         context.System.ActorOf(Props.Create<RemovalEcho>(), "removal-echo");
-        Admission.Serve(context.System, () =>
+        DatabaseCopyCheck.Serve(context.System, () =>
         {
-            life.Wake(); // The asker waits for this node's next heartbeat.
-            return life.Place.ReadAsync();
+            membership.Wake(); // The asker waits for this node's next heartbeat.
+            return membership.Table.ReadAsync();
         });
         if (Downing.Strict) return;
-        Detours = new Detours(life, Ways, Ways.Transport!, Downing.Heartbeat, Node.Events.Tell, context.Log);
+        Detours = new Detours(membership, Ways, Ways.Transport!, Downing.Heartbeat, Node.Events.Tell, context.Log);
         context.WhileAlive.Start(Detours.RunAsync, context.Log);
     }
 
     private IEnumerable<string> OfSettings()
     {
-        if (Node is not { Life: { } life, System: { } system }) return [];
-        var members = life.Roster.In.UnionBy([life.Self], member => member.Id).ToList();
+        if (Node is not { Membership: { } membership, System: { } system }) return [];
+        var members = membership.Snapshot.Members.UnionBy([membership.Self], member => member.Id).ToList();
         return [.. SettingsChecks.OfAkka(system.Settings.Config, members.Count), .. SettingsChecks.OfDowning(Downing, Rules.Resolver, members)];
     }
 }

@@ -73,7 +73,7 @@ public static class SingletonActorExtensions
     }
 
     private static SingletonProxy.Holder? HolderOf(ClusterNode node, string name) =>
-        node.Controllers.RowOf(name) is { } row && node.State.Roster.Find(row.Life) is { } host && node.State.Hears(host)
+        node.Controllers.RowOf(name) is { } row && node.State.Snapshot.Find(row.IncarnationId) is { } host && node.State.CanReach(host)
             ? new SingletonProxy.Holder(row.Token, host.Address)
             : null;
 
@@ -81,7 +81,7 @@ public static class SingletonActorExtensions
     private static async Task<Akka.Done> PassOnAsync(IActorRef proxy, NodeState node)
     {
         var since = Stopwatch.GetTimestamp();
-        while (node.End is null && node.Roster.In.Count() > 1 && Stopwatch.GetElapsedTime(since) < PassedOnWithin)
+        while (node.End is null && node.Snapshot.Members.Count() > 1 && Stopwatch.GetElapsedTime(since) < PassedOnWithin)
         {
             if (await proxy.Ask<bool>(new SingletonProxy.IsEmpty(), PassedOnWithin).ConfigureAwait(false)) break;
             await Task.Delay(TimeSpan.FromMilliseconds(50)).ConfigureAwait(false);

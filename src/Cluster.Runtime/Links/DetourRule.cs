@@ -10,14 +10,14 @@ internal static class DetourRule
 
     private const int AskedAtOnce = 3;
 
-    /// <param name="roster">The rows.</param>
+    /// <param name="snapshot">The rows.</param>
     /// <param name="self">Who asks.</param>
     /// <param name="broken">Lives that it does not reach directly.</param>
     /// <param name="turn">Each asks the next few.</param>
-    public static IEnumerable<Life> Helpers(Roster roster, long self, IReadOnlyCollection<long> broken, long turn)
+    public static IEnumerable<Incarnation> Helpers(MembershipSnapshot snapshot, long self, IReadOnlyCollection<long> broken, long turn)
     {
         if (broken.Count > BrokenMax) return [];
-        var all = roster.In.Where(l => l.Id != self && !broken.Contains(l.Id)).ToList();
+        var all = snapshot.Members.Where(row => row.Id != self && !broken.Contains(row.Id)).ToList();
         return Enumerable.Range(0, Math.Min(AskedAtOnce, all.Count)).Select(i => all[(int)((turn * AskedAtOnce + i) % all.Count)]);
     }
 }

@@ -9,7 +9,7 @@ namespace ActorCluster.Links;
 /// <param name="secret">Who shows it is let in.</param>
 /// <param name="fellows">The rows, while this node is in; else none.</param>
 /// <param name="suspect">Told of a member to which no connection can be made.</param>
-internal sealed class LinkWays(ClusterSecret secret, Func<IEnumerable<Life>> fellows, Action<Address> suspect) : Setup
+internal sealed class LinkWays(ClusterSecret secret, Func<IEnumerable<Incarnation>> fellows, Action<Address> suspect) : Setup
 {
     private readonly ConcurrentDictionary<string, Address> _through = [];
 
@@ -22,9 +22,9 @@ internal sealed class LinkWays(ClusterSecret secret, Func<IEnumerable<Life>> fel
     public static string KeyOf(Address address) => $"{address.Host}:{address.Port}";
 
     /// <summary>Null where no member listens there, or this node is none.</summary>
-    public Life? MemberAt(string key) => fellows().FirstOrDefault(l => l.State == LifeState.In && KeyOf(Address.Parse(l.Address)) == key);
+    public Incarnation? MemberAt(string key) => fellows().FirstOrDefault(row => row.State == IncarnationState.Up && KeyOf(Address.Parse(row.Address)) == key);
 
-    public void Missed(Life member) => suspect(Address.Parse(member.Address));
+    public void Missed(Incarnation member) => suspect(Address.Parse(member.Address));
 
     /// <summary>Through whom a node is dialled; null for directly.</summary>
     public Address? To(Address peer) => _through.GetValueOrDefault(KeyOf(peer));

@@ -23,13 +23,13 @@ internal sealed class ClusterSecret
     {
         var keys = secrets.Select(KeyOf).ToList();
         (_secrets, _keys) = (secrets, [.. keys.Select(key => key.ExportSubjectPublicKeyInfo())]);
-        Marks = [.. secrets.Select(s => Convert.ToHexStringLower(Derive(s, "actorcluster secret mark v1", 16)))];
+        Fingerprints = [.. secrets.Select(s => Convert.ToHexStringLower(Derive(s, "actorcluster secret mark v1", 16)))];
         Certificate = LinkKeyImport.Run(CurrentSystem.Platform, storage => Certify(keys[0], storage));
         keys.ForEach(key => key.Dispose());
     }
 
     /// <summary>One for each secret, in order; they tell nobody the secret.</summary>
-    public ImmutableArray<string> Marks { get; }
+    public ImmutableArray<string> Fingerprints { get; }
 
     /// <summary>Shown to other nodes.</summary>
     public X509Certificate2 Certificate { get; }

@@ -10,7 +10,7 @@ internal enum HostState
     Serving,
 
     /// <summary>It can, but its store does not answer: nothing new is taken, pages come from memory, marked as stale.</summary>
-    StoreAway,
+    StoreUnavailable,
 }
 
 /// <summary>A member as clients are told of it.</summary>

@@ -4,64 +4,64 @@ namespace ActorCluster.Membership;
 internal abstract record JoinStep
 {
     /// <summary>Asks a member to be let in.</summary>
-    public sealed record Join(Life Member) : JoinStep;
+    public sealed record Join(Incarnation Member) : JoinStep;
 
     /// <summary>Makes a new cluster: there is none.</summary>
-    public sealed record Found : JoinStep;
+    public sealed record Bootstrap : JoinStep;
 
     /// <summary>Looks again in a moment.</summary>
     public sealed record Wait(string For) : JoinStep;
 
     /// <summary>Ends: this can only be mended by an operator.</summary>
-    public sealed record Refuse(string Why) : JoinStep;
+    public sealed record Reject(string Reason) : JoinStep;
 
-    /// <param name="roster">What the store says; whoever can be declared out already is.</param>
+    /// <param name="snapshot">What the store says; whoever can be declared out already is.</param>
     /// <param name="self">Who starts.</param>
     /// <param name="settings">What all nodes must share.</param>
-    /// <param name="secretMarks">Marks of the secrets that this node takes.</param>
-    /// <param name="watch">What it has seen of the others.</param>
-    /// <param name="doesAnswer">Whether a member's actor system answers this one.</param>
-    public static JoinStep Next(Roster roster, Life self, SharedSettings settings, IReadOnlyCollection<string> secretMarks, LifeWatch watch, Func<Life, bool> doesAnswer)
+    /// <param name="secretFingerprints">Marks of the secrets that this node takes.</param>
+    /// <param name="monitor">What it has seen of the others.</param>
+    /// <param name="isReachable">Whether a member's actor system answers this one.</param>
+    public static JoinStep Next(MembershipSnapshot snapshot, Incarnation self, SharedSettings settings, IReadOnlyCollection<string> secretFingerprints, PeerMonitor monitor, Func<Incarnation, bool> isReachable)
     {
-        if (roster.Lives.FirstOrDefault(l => l.Id != self.Id && l.Name == self.Name && l.State != LifeState.Out) is { } namesake)
+        if (snapshot.Incarnations.FirstOrDefault(row => row.Id != self.Id && row.Name == self.Name && row.State != IncarnationState.Down) is { } namesake)
         {
             // Seen twice with another pulse: it lives. Before that it may be one whose process is just ending.
-            return watch.InStateFor(namesake) >= TimeSpan.FromSeconds(2) && watch.StillFor(namesake) < TimeSpan.FromSeconds(2)
-                ? new Refuse($"Cluster:Node:Name is '{self.Name}', the name of a node that runs at {namesake.Address}. Stop that node, or give this one another name.")
+            return monitor.InStateFor(namesake) >= TimeSpan.FromSeconds(2) && monitor.SilentFor(namesake) < TimeSpan.FromSeconds(2)
+                ? new Reject($"Cluster:Node:Name is '{self.Name}', the name of a node that runs at {namesake.Address}. Stop that node, or give this one another name.")
                 : new Wait($"the node that was called '{self.Name}' before has not ended yet");
         }
-        var members = roster.In.ToList();
+        var members = snapshot.Members.ToList();
         if (members.Count == 0)
         {
-            return roster.Lives.FirstOrDefault(l => l.State == LifeState.Founding && l.Id != self.Id) is { } founder
-                ? new Wait($"{founder.Name} is making the cluster")
-                : new Found();
+            return snapshot.Incarnations.FirstOrDefault(row => row.State == IncarnationState.Bootstrapping && row.Id != self.Id) is { } first
+                ? new Wait($"{first.Name} is making the cluster")
+                : new Bootstrap();
         }
         // The rows of a copy name members that run, but on the original. They would take this node in, and it would write their rooms to the copy.
-        if (!members.Exists(watch.HasMoved))
+        if (!members.Exists(monitor.HasHeartbeat))
         {
-            members.ForEach(member => doesAnswer(member)); // Dialled meanwhile.
+            members.ForEach(member => isReachable(member)); // Dialled meanwhile.
             return new Wait($"no heartbeat of {members[0].Name} or another member has arrived in the database yet");
         }
 
-        if (!secretMarks.Contains(roster.SecretMark))
-            return new Refuse($"Cluster:Secret of this node is not that of {members[0].Name}, which runs. Give all nodes of a cluster the same secret.");
-        if (settings.DifferenceTo(roster.Settings) is { } difference) return new Refuse(difference);
+        if (!secretFingerprints.Contains(snapshot.SecretFingerprint))
+            return new Reject($"Cluster:Secret of this node is not that of {members[0].Name}, which runs. Give all nodes of a cluster the same secret.");
+        if (settings.DifferenceTo(snapshot.Settings) is { } difference) return new Reject(difference);
         if (SystemOf(members[0].Address) != SystemOf(self.Address))
-            return new Refuse($"The cluster's actor systems are {SystemOf(members[0].Address)}, this node's is {SystemOf(self.Address)}. Give AddAkka the same name on all nodes.");
+            return new Reject($"The cluster's actor systems are {SystemOf(members[0].Address)}, this node's is {SystemOf(self.Address)}. Give AddAkka the same name on all nodes.");
         // To join while one does not hear this node would have it declared out again at once.
         // All are asked at once: one after the other, the first answer of many would be old before the last has come.
-        return members.FindAll(m => !doesAnswer(m)) is [var deaf, ..]
-            ? new Wait($"{deaf.Name} does not answer at {deaf.Address}; a node joins when it reaches all members")
+        return members.FindAll(m => !isReachable(m)) is [var unreachable, ..]
+            ? new Wait($"{unreachable.Name} does not answer at {unreachable.Address}; a node joins when it reaches all members")
             : new Join(members[0]);
     }
 
     /// <summary>The last of all hosts to start finds out that nobody has the role of those who vote; null while somebody has it, or may yet come with it.</summary>
-    public static Refuse? WithoutVoters(Roster roster, Life self, string role, IReadOnlyList<string> hosts)
+    public static Reject? WithoutVoters(MembershipSnapshot snapshot, Incarnation self, string role, IReadOnlyList<string> hosts)
     {
-        var there = roster.In.Append(self).ToList();
-        return role.Length > 0 && hosts.Count > 0 && hosts.All(host => there.Exists(l => l.Name == host)) && !there.Exists(l => l.Has(role))
-            ? new Refuse($"Cluster:Downing:Role is '{role}', which none of {string.Join(", ", hosts)} has. Add it to Cluster:Node:Roles of those that are to vote, or empty the key.")
+        var there = snapshot.Members.Append(self).ToList();
+        return role.Length > 0 && hosts.Count > 0 && hosts.All(host => there.Exists(row => row.Name == host)) && !there.Exists(row => row.Has(role))
+            ? new Reject($"Cluster:Downing:Role is '{role}', which none of {string.Join(", ", hosts)} has. Add it to Cluster:Node:Roles of those that are to vote, or empty the key.")
             : null;
     }
 

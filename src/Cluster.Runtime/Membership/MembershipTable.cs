@@ -11,7 +11,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     /// <summary>Ended lives that are kept for people to look at. Whoever is not among them reads no row, and knows by that that it is out.</summary>
     private const int EndedKept = 100;
 
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _oneCall = new(1);
     private StoreSession? _connection;
     private LiveSettings? _live;
     private bool _isClosed;
@@ -22,9 +22,9 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     protected StoreAddress Store { get; } = store;
 
     /// <summary>The life that this belongs to; null before <see cref="RegisterAsync"/>.</summary>
-    protected Life? Self { get; private set; }
+    protected Incarnation? Self { get; private set; }
 
-    protected string Lives => Store.Table("ac_life");
+    protected string Incarnations => Store.Table("ac_life");
 
     protected string Cluster => Store.Table("ac_cluster");
 
@@ -34,16 +34,16 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
 
     /// <summary>Writes a row for this life, as starting, and takes the lock that ends with its process.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again, since the row may be there.</exception>
-    public Task RegisterAsync(Life self) => CallAsync(async db =>
+    public Task RegisterAsync(Incarnation self) => CallAsync(async db =>
     {
         Self = self;
-        await HoldAsync(db).ConfigureAwait(false);
+        await TakeLockAsync(db).ConfigureAwait(false);
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        await db.RunAsync($"DELETE FROM {Lives} WHERE state = 'Out' AND place < (SELECT next_place FROM {Cluster}) - {EndedKept}").ConfigureAwait(false);
+        await db.RunAsync($"DELETE FROM {Incarnations} WHERE state = 'Out' AND place < (SELECT next_place FROM {Cluster}) - {EndedKept}").ConfigureAwait(false);
         await new EventTable(Store, db).TrimAsync().ConfigureAwait(false);
         await db.RunAsync(
             $"""
-            INSERT INTO {Lives}(id, name, address, uid, url, description, roles, zone, capacity, cluster, pulse, state, place, why)
+            INSERT INTO {Incarnations}(id, name, address, uid, url, description, roles, zone, capacity, cluster, pulse, state, place, why)
             VALUES(@id, @name, @address, @uid, @url, @description, @roles, @zone, @capacity, '', 0, 'Starting', 0, '') ON CONFLICT DO NOTHING
             """,
             ("id", self.Id), ("name", self.Name), ("address", self.Address), ("uid", self.Uid), ("url", self.Url), ("description", self.Description), ("roles", self.Roles), ("zone", self.Zone), ("capacity", self.Capacity)).ConfigureAwait(false);
@@ -56,96 +56,96 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     public Task ForgetSelfAsync() => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        await db.RunAsync($"DELETE FROM {Lives} WHERE id = @id AND state <> 'Starting'", ("id", Self!.Id)).ConfigureAwait(false);
+        await db.RunAsync($"DELETE FROM {Incarnations} WHERE id = @id AND state <> 'Starting'", ("id", Self!.Id)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
     /// <summary>Raises the pulse and reads all rows.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; the pulse may have been written.</exception>
-    public Task<Roster> BeatAsync() => CallAsync(async db =>
+    public Task<MembershipSnapshot> HeartbeatAsync() => CallAsync(async db =>
     {
-        await PulseAsync(db).ConfigureAwait(false);
+        await WriteHeartbeatAsync(db).ConfigureAwait(false);
         return await ReadAsync(db).ConfigureAwait(false);
     });
 
     /// <exception cref="StoreUnavailableException">The store did not answer.</exception>
-    public Task<Roster> ReadAsync() => CallAsync(db => ReadAsync(db));
+    public Task<MembershipSnapshot> ReadAsync() => CallAsync(db => ReadAsync(db));
 
     /// <summary>Writes down by when a member is to be without rooms; null: it need not be. False: no other would be left that takes them.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
-    public Task<bool> DrainAsync(long life, DateTimeOffset? emptyBy) => CallAsync(async db =>
+    public Task<bool> DrainAsync(long incarnationId, DateTimeOffset? drainBy) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        if (emptyBy is not null && !(await ReadAsync(db).ConfigureAwait(false)).HasTakerBeside(life)) return false;
+        if (drainBy is not null && !(await ReadAsync(db).ConfigureAwait(false)).HasOtherRoomHost(incarnationId)) return false;
         await db.RunAsync(
-            $"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Lives} WHERE state = 'In')", ("life", life)).ConfigureAwait(false);
-        if (emptyBy is { } by) await db.RunAsync($"INSERT INTO {Drains} SELECT id, @by FROM {Lives} WHERE id = @life AND state = 'In'",
-            ("by", by.ToUnixTimeMilliseconds()), ("life", life)).ConfigureAwait(false);
+            $"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Incarnations} WHERE state = 'In')", ("life", incarnationId)).ConfigureAwait(false);
+        if (drainBy is { } by) await db.RunAsync($"INSERT INTO {Drains} SELECT id, @by FROM {Incarnations} WHERE id = @life AND state = 'In'",
+            ("by", by.ToUnixTimeMilliseconds()), ("life", incarnationId)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
     /// <summary>Declares a life out, if this one is not out itself and the reason holds in the store too.</summary>
-    /// <param name="life">As it was read last.</param>
+    /// <param name="incarnation">As it was read last.</param>
     /// <param name="reason">Why.</param>
     /// <param name="inputs">What this life saw, for people.</param>
     /// <returns>True if it is out now by this call.</returns>
     /// <exception cref="StoreUnavailableException">The store did not answer; the life may be out.</exception>
-    public Task<bool> DeclareOutAsync(Life life, OutReason reason, string inputs = "") => CallAsync(async db =>
+    public Task<bool> DownAsync(Incarnation incarnation, DownReason reason, string inputs = "") => CallAsync(async db =>
     {
-        if (reason == OutReason.Dead && life.Address != Self!.Address && !MayProveDeaths(db)) return false;
+        if (reason == DownReason.Crashed && incarnation.Address != Self!.Address && !MayProveCrashes(db)) return false;
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        if (!await IsStillAsync(db, reason is OutReason.CutOff or OutReason.Lost).ConfigureAwait(false)) return false;
-        using var proof = reason == OutReason.Dead ? await ProveDeathAsync(db, life).ConfigureAwait(false) : null;
-        if (reason == OutReason.Dead && proof is null) return false;
+        if (!await MayDecideAsync(db, reason is DownReason.Partitioned or DownReason.Unresponsive).ConfigureAwait(false)) return false;
+        using var proof = reason == DownReason.Crashed ? await ProveCrashAsync(db, incarnation).ConfigureAwait(false) : null;
+        if (reason == DownReason.Crashed && proof is null) return false;
         // It may have gone on while this one waited for its turn.
-        if (reason is OutReason.Silent or OutReason.Lost && (await ReadAsync(db).ConfigureAwait(false)).Find(life.Id)?.Pulse != life.Pulse) return false;
-        if (!await MarkOutAsync(db, life, reason, inputs).ConfigureAwait(false)) return false;
+        if (reason is DownReason.Silent or DownReason.Unresponsive && (await ReadAsync(db).ConfigureAwait(false)).Find(incarnation.Id)?.Heartbeat != incarnation.Heartbeat) return false;
+        if (!await MarkDownAsync(db, incarnation, reason, inputs).ConfigureAwait(false)) return false;
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
     /// <summary>Declares out all whom this side of a cut does not hear, together: one after the other, each side could lose a part.</summary>
-    /// <param name="lives">As they were read last.</param>
+    /// <param name="incarnations">As they were read last.</param>
     /// <param name="inputs">What this life saw, for people.</param>
     /// <returns>True if any is out now by this call.</returns>
     /// <exception cref="StoreUnavailableException">The store did not answer; they may be out.</exception>
-    public Task<bool> CutOffAsync(IReadOnlyCollection<Life> lives, string inputs = "") => CallAsync(async db =>
+    public Task<bool> DownPartitionedAsync(IReadOnlyCollection<Incarnation> incarnations, string inputs = "") => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        if (!await IsStillAsync(db, mustBeIn: true).ConfigureAwait(false)) return false;
-        var isAnyOut = false;
-        foreach (var life in lives) isAnyOut |= await MarkOutAsync(db, life, OutReason.CutOff, inputs).ConfigureAwait(false);
+        if (!await MayDecideAsync(db, mustBeUp: true).ConfigureAwait(false)) return false;
+        var isAnyDown = false;
+        foreach (var incarnation in incarnations) isAnyDown |= await MarkDownAsync(db, incarnation, DownReason.Partitioned, inputs).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
-        return isAnyOut;
+        return isAnyDown;
     });
 
     /// <summary>Makes a new cluster with this life as its founder, if nobody is in one or makes one.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; the next look at the rows tells what came of it.</exception>
-    public Task<bool> FoundAsync(string cluster, string settings, string secretMark) => CallAsync(async db =>
+    public Task<bool> BootstrapAsync(string cluster, string settings, string secretFingerprint) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        if (!await IsStillAsync(db, mustBeIn: false).ConfigureAwait(false)) return false;
-        if (await db.RunAsync($"UPDATE {Lives} SET state = 'Founding', cluster = @cluster " +
-            $"WHERE id = @id AND NOT EXISTS (SELECT 1 FROM {Lives} WHERE state IN ('In', 'Founding'))",
+        if (!await MayDecideAsync(db, mustBeUp: false).ConfigureAwait(false)) return false;
+        if (await db.RunAsync($"UPDATE {Incarnations} SET state = 'Founding', cluster = @cluster " +
+            $"WHERE id = @id AND NOT EXISTS (SELECT 1 FROM {Incarnations} WHERE state IN ('In', 'Founding'))",
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0) return false;
         await db.RunAsync($"UPDATE {Cluster} SET id = @cluster, settings = @settings, secret_mark = @mark",
-            ("cluster", cluster), ("settings", settings), ("mark", secretMark)).ConfigureAwait(false);
+            ("cluster", cluster), ("settings", settings), ("mark", secretFingerprint)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
     /// <summary>This life, whose actor system is a member, becomes one by the store's word; false: it is out, or its cluster is no more.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; asked again, it says the same.</exception>
-    public Task<bool> EnterAsync(string cluster, string secretMark) => CallAsync(async db =>
+    public Task<bool> EnterAsync(string cluster, string secretFingerprint) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        if (await db.RunAsync($"UPDATE {Lives} SET state = 'In', cluster = @cluster, place = (SELECT next_place FROM {Cluster}) " +
+        if (await db.RunAsync($"UPDATE {Incarnations} SET state = 'In', cluster = @cluster, place = (SELECT next_place FROM {Cluster}) " +
             $"WHERE id = @id AND state IN ('Starting', 'Founding') AND @cluster = (SELECT id FROM {Cluster})",
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0)
-            return (await ReadAsync(db).ConfigureAwait(false)).Find(Self.Id) is { State: LifeState.In } entered && entered.Cluster == cluster;
-        await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1, secret_mark = @mark", ("mark", secretMark)).ConfigureAwait(false);
+            return (await ReadAsync(db).ConfigureAwait(false)).Find(Self.Id) is { State: IncarnationState.Up } entered && entered.Cluster == cluster;
+        await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1, secret_mark = @mark", ("mark", secretFingerprint)).ConfigureAwait(false);
         await new EventTable(Store, db).AddAsync(new($"in-{Self.Id}", ClusterEvent.In, Self.Name, $"{Self.Name} has joined")).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
@@ -156,9 +156,9 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     public Task LeaveAsync(string why) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        if (await IsStillAsync(db, mustBeIn: true).ConfigureAwait(false))
+        if (await MayDecideAsync(db, mustBeUp: true).ConfigureAwait(false))
             await new EventTable(Store, db).AddAsync(new($"out-{Self!.Id}", ClusterEvent.Out, Self.Name, $"{Self.Name} is down: {why}")).ConfigureAwait(false);
-        if (await db.RunAsync($"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state <> 'Out'",
+        if (await db.RunAsync($"UPDATE {Incarnations} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state <> 'Out'",
             ("why", why), ("id", Self!.Id)).ConfigureAwait(false) > 0)
             await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
@@ -168,12 +168,12 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     /// <summary>Gives up the lock: whoever asks from now on finds that this life has ended.</summary>
     public async ValueTask DisposeAsync()
     {
-        await _turn.WaitAsync().ConfigureAwait(false);
+        await _oneCall.WaitAsync().ConfigureAwait(false);
         _isClosed = true;
         if (_connection is not null) await _connection.DisposeAsync().ConfigureAwait(false);
         _connection = null;
-        Release();
-        _turn.Release();
+        ReleaseLock();
+        _oneCall.Release();
         GC.SuppressFinalize(this);
     }
 
@@ -186,73 +186,73 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     protected abstract Task<StoreTransaction> BeginAsync(StoreSession db);
 
     /// <summary>A call is over, and with it the transaction that it may have begun.</summary>
-    protected virtual void EndTurn()
+    protected virtual void EndCall()
     {
     }
 
     /// <summary>Takes the lock of <see cref="Self"/>, or tries to take it back after the connection was lost.</summary>
-    protected abstract Task HoldAsync(StoreSession db);
+    protected abstract Task TakeLockAsync(StoreSession db);
 
     /// <summary>Gives it back.</summary>
-    protected abstract void Release();
+    protected abstract void ReleaseLock();
 
-    protected abstract Task PulseAsync(StoreSession db);
+    protected abstract Task WriteHeartbeatAsync(StoreSession db);
 
     /// <summary>After a restart of the store everybody gets his lock back first.</summary>
-    protected abstract bool MayProveDeaths(StoreSession db);
+    protected abstract bool MayProveCrashes(StoreSession db);
 
     /// <summary>Takes the lock of another life, which proves that its process has ended; null if somebody holds it. To be held until the transaction ends.</summary>
-    protected abstract Task<IDisposable?> ProveDeathAsync(StoreSession db, Life life);
+    protected abstract Task<IDisposable?> ProveCrashAsync(StoreSession db, Incarnation incarnation);
 
     /// <summary>The pulse of a life, where the store's row does not have it.</summary>
-    protected virtual long PulseOf(long life, long stored) => stored;
+    protected virtual long HeartbeatOf(long incarnationId, long stored) => stored;
 
     /// <summary>False: it is in another state by now.</summary>
-    private async Task<bool> MarkOutAsync(StoreSession db, Life life, OutReason reason, string inputs)
+    private async Task<bool> MarkDownAsync(StoreSession db, Incarnation incarnation, DownReason reason, string inputs)
     {
-        var why = $"{OutReasons.Words(reason)}, says {Self!.Name}";
-        if (await db.RunAsync($"UPDATE {Lives} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state = @state",
-            ("why", why), ("id", life.Id), ("state", life.State.ToString())).ConfigureAwait(false) == 0) return false;
+        var why = $"{DownReasons.Text(reason)}, says {Self!.Name}";
+        if (await db.RunAsync($"UPDATE {Incarnations} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state = @state",
+            ("why", why), ("id", incarnation.Id), ("state", StoredState.Of(incarnation.State))).ConfigureAwait(false) == 0) return false;
         await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
-        if (life.State == LifeState.In)
+        if (incarnation.State == IncarnationState.Up)
             await new EventTable(Store, db)
-                .AddAsync(new($"out-{life.Id}", ClusterEvent.Lost, life.Name, $"{life.Name} is lost: {why}") { Inputs = inputs }).ConfigureAwait(false);
+                .AddAsync(new($"out-{incarnation.Id}", ClusterEvent.Lost, incarnation.Name, $"{incarnation.Name} is lost: {why}") { Inputs = inputs }).ConfigureAwait(false);
         return true;
     }
 
     /// <summary>Whoever is out decides nothing any more.</summary>
-    private async Task<bool> IsStillAsync(StoreSession db, bool mustBeIn) =>
-        await db.AskAsync($"SELECT state FROM {Lives} WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false) is string state
-        && (mustBeIn ? state == nameof(LifeState.In) : state != nameof(LifeState.Out));
+    private async Task<bool> MayDecideAsync(StoreSession db, bool mustBeUp) =>
+        await db.AskAsync($"SELECT state FROM {Incarnations} WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false) is string state
+        && (mustBeUp ? state == StoredState.Up : state != StoredState.Down);
 
-    private async Task<Roster> ReadAsync(StoreSession db)
+    private async Task<MembershipSnapshot> ReadAsync(StoreSession db)
     {
-        var (roster, version) = await ReadLivesAsync(db).ConfigureAwait(false);
+        var (snapshot, version) = await ReadIncarnationsAsync(db).ConfigureAwait(false);
         if (_live?.Version != version) _live = await new SettingTable(Store, db).ReadAsync().ConfigureAwait(false);
-        return roster with { Live = _live, Lives = [.. roster.Lives.Select(l => _live.Options.Modes.TryGetValue(l.Name, out var mode) ? l with { Mode = mode } : l)] };
+        return snapshot with { Live = _live, Incarnations = [.. snapshot.Incarnations.Select(row => _live.Options.Modes.TryGetValue(row.Name, out var mode) ? row with { Mode = mode } : row)] };
     }
 
-    private async Task<(Roster Roster, long SettingsVersion)> ReadLivesAsync(StoreSession db)
+    private async Task<(MembershipSnapshot Snapshot, long SettingsVersion)> ReadIncarnationsAsync(StoreSession db)
     {
-        var roster = Roster.Empty;
+        var snapshot = MembershipSnapshot.Empty;
         var version = 0L;
-        var lives = await db.ReadAsync(
+        var incarnations = await db.ReadAsync(
             row =>
             {
-                roster = new Roster(row.GetString(0), row.GetString(1), row.GetString(2), []);
+                snapshot = new MembershipSnapshot(row.GetString(0), row.GetString(1), row.GetString(2), []);
                 version = row.GetInt64(18);
-                return row.IsDBNull(3) ? null : LifeOf(row);
+                return row.IsDBNull(3) ? null : IncarnationOf(row);
             },
             $"""
             SELECT c.id, c.settings, c.secret_mark,
                 l.id, l.name, l.address, l.uid, l.url, l.description, l.roles, l.zone, l.capacity, l.cluster, l.pulse, l.state, l.place, l.why, d.empty_by,
                 coalesce((SELECT version FROM {Store.Table(SettingTable.Name)}), 1)
-            FROM {Cluster} c LEFT JOIN {Lives} l ON TRUE LEFT JOIN {Drains} d ON d.life = l.id ORDER BY l.place, l.id
+            FROM {Cluster} c LEFT JOIN {Incarnations} l ON TRUE LEFT JOIN {Drains} d ON d.life = l.id ORDER BY l.place, l.id
             """).ConfigureAwait(false);
-        return (roster with { Lives = [.. lives.OfType<Life>()] }, version);
+        return (snapshot with { Incarnations = [.. incarnations.OfType<Incarnation>()] }, version);
     }
 
-    private Life LifeOf(DbDataReader row) => new()
+    private Incarnation IncarnationOf(DbDataReader row) => new()
     {
         Id = row.GetInt64(3),
         Name = row.GetString(4),
@@ -264,16 +264,16 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         Zone = row.GetString(10),
         Capacity = row.GetDouble(11),
         Cluster = row.GetString(12),
-        Pulse = PulseOf(row.GetInt64(3), row.GetInt64(13)),
-        State = Enum.Parse<LifeState>(row.GetString(14)),
-        Place = row.GetInt64(15),
-        Why = row.GetString(16),
-        EmptyBy = row.IsDBNull(17) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(17)),
+        Heartbeat = HeartbeatOf(row.GetInt64(3), row.GetInt64(13)),
+        State = StoredState.Parse(row.GetString(14)),
+        Ordinal = row.GetInt64(15),
+        DownReason = row.GetString(16),
+        DrainBy = row.IsDBNull(17) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(17)),
     };
 
     private async Task<T> CallAsync<T>(Func<StoreSession, Task<T>> call)
     {
-        await _turn.WaitAsync().ConfigureAwait(false);
+        await _oneCall.WaitAsync().ConfigureAwait(false);
         try
         {
             await Store.Reach().ConfigureAwait(false);
@@ -282,7 +282,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
             {
                 _connection = await Task.Run(() => Store.OpenAsync(SessionKind.Prompt)).ConfigureAwait(false);
                 Opened();
-                if (Self is not null) await HoldAsync(_connection).ConfigureAwait(false);
+                if (Self is not null) await TakeLockAsync(_connection).ConfigureAwait(false);
             }
             return await call(_connection).ConfigureAwait(false);
         }
@@ -294,8 +294,8 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         }
         finally
         {
-            EndTurn();
-            _turn.Release();
+            EndCall();
+            _oneCall.Release();
         }
     }
 }

@@ -14,7 +14,7 @@ internal sealed class NodeState : INodeView
     /// <summary>In the application's own cluster, this capability marks the nodes with rooms or presence, which can read their messages.</summary>
     public const string Participant = "actorcluster:node";
 
-    private volatile NodeLife? _life;
+    private volatile MembershipAgent? _membership;
     private volatile NodeEnd? _end;
     private volatile string? _waitsFor;
     private volatile bool _isReady;
@@ -27,7 +27,7 @@ internal sealed class NodeState : INodeView
         Options = options;
         OwnsCluster = ownsCluster;
         Store = StoreLocation.Of(options.Store) with { Reach = options.Store.Reach };
-        Times = NodeTimes.Of(options.Downing, Store.IsPostgres) with { StoreMissedMax = options.Node.FrozenMax };
+        Times = NodeTimes.Of(options.Downing, Store.IsPostgres) with { StoreOutageMax = options.Node.FrozenMax };
         AdminLine = new StoreLine(Store);
         Events = new EventWriter(Store, AdminLine);
     }
@@ -64,13 +64,13 @@ internal sealed class NodeState : INodeView
     public StoreOrigin? Origin { get; set; }
 
     /// <summary>Null before the node looks for the others.</summary>
-    public NodeLife? Life { get => _life; set => _life = value; }
+    public MembershipAgent? Membership { get => _membership; set => _membership = value; }
 
     /// <summary>How this incarnation ended by itself; null while it has not.</summary>
     public NodeEnd? End { get => _end; set => _end = value; }
 
     /// <summary>What the start waits for; null for nothing.</summary>
-    public string? WaitsFor { get => _waitsFor ?? _life?.WaitsFor; set => _waitsFor = value; }
+    public string? WaitsFor { get => _waitsFor ?? _membership?.WaitsFor; set => _waitsFor = value; }
 
     /// <summary>The readiness probe has passed.</summary>
     public bool IsReady { get => _isReady; set => _isReady = value; }
@@ -78,14 +78,14 @@ internal sealed class NodeState : INodeView
     /// <summary>The node was told to stop, or its incarnation has ended.</summary>
     public bool IsStopping { get => _isStopping; set => _isStopping = value; }
 
-    public Roster Roster => _life?.Roster ?? Roster.Empty;
+    public MembershipSnapshot Snapshot => _membership?.Snapshot ?? MembershipSnapshot.Empty;
 
     public HostState State =>
-        _end is not null || _isStopping || !_isReady || _life is not { } life ? HostState.NotServing
-        : life.StoreFault is null ? HostState.Serving
-        : HostState.StoreAway;
+        _end is not null || _isStopping || !_isReady || _membership is not { } membership ? HostState.NotServing
+        : membership.StoreFault is null ? HostState.Serving
+        : HostState.StoreUnavailable;
 
-    public string? StoreFault => _life?.StoreFault;
+    public string? StoreFault => _membership?.StoreFault;
 
     public string? NotStarted => System is null
         ? "The node has not started: it starts with the host, not with Build(). Make this call in a hosted service that is added after AddAkka."
@@ -95,12 +95,12 @@ internal sealed class NodeState : INodeView
     {
         get
         {
-            if (System is null || _life is null) return [];
+            if (System is null || _membership is null) return [];
             var rows = Participants.ToList();
             return
             [
                 .. from member in Cluster.Get(System).State.Members.Where(m => m.Status == MemberStatus.Up).Order(Member.AgeOrdering)
-                   let row = rows.Find(life => life.Is(member.UniqueAddress))
+                   let row = rows.Find(incarnation => incarnation.Is(member.UniqueAddress))
                    where row is not null
                    select new ChatNode(row.Name, row.Mode == NodeMode.BackEnd ? "" : row.Url, row.Description)
                    {
@@ -110,23 +110,23 @@ internal sealed class NodeState : INodeView
         }
     }
 
-    private IEnumerable<Life> Participants => Roster.Lives.Where(IsParticipant);
+    private IEnumerable<Incarnation> Participants => Snapshot.Incarnations.Where(IsParticipant);
 
     /// <summary>Whether a row is that of a node that can read the messages of rooms and presence.</summary>
-    public bool IsParticipant(Life life) => OwnsCluster || life.Has(Participant);
+    public bool IsParticipant(Incarnation incarnation) => OwnsCluster || incarnation.Has(Participant);
 
-    /// <inheritdoc cref="IsParticipant(Membership.Life)" />
-    public bool IsParticipant(Member member) => OwnsCluster || Participants.Any(life => life.Is(member.UniqueAddress));
+    /// <inheritdoc cref="IsParticipant(Incarnation)" />
+    public bool IsParticipant(Member member) => OwnsCluster || Participants.Any(incarnation => incarnation.Is(member.UniqueAddress));
 
     public string? MemberWithout(string capability) =>
-        Participants.FirstOrDefault(life => life.State != LifeState.Out && !life.Has(capability))?.Name;
+        Participants.FirstOrDefault(incarnation => incarnation.State != IncarnationState.Down && !incarnation.Has(capability))?.Name;
 
     /// <summary>The address of an incarnation's actor system; null if it is no member any more, or not known yet.</summary>
-    public string? AddressOf(long life) => Roster.Find(life) is { State: LifeState.In } known ? known.Address : null;
+    public string? AddressOf(long incarnationId) => Snapshot.Find(incarnationId) is { State: IncarnationState.Up } known ? known.Address : null;
 
     /// <summary>Whether this node's own failure detector hears a member.</summary>
-    public bool Hears(Life life) => life.State == LifeState.In && _life is { } own && own.IsHeard(life);
+    public bool CanReach(Incarnation incarnation) => incarnation.State == IncarnationState.Up && _membership is { } own && own.IsReachable(incarnation);
 
     /// <summary>The row with which this node registers.</summary>
-    public Life NewRow(Cluster cluster) => Membership.Life.Of(cluster, Name).With(Options, Capabilities);
+    public Incarnation NewRow(Cluster cluster) => Incarnation.Of(cluster, Name).With(Options, Capabilities);
 }

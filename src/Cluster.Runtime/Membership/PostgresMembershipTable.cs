@@ -8,13 +8,13 @@ namespace ActorCluster.Membership;
 internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes times) : MembershipTable(store)
 {
     private long _openedAt;
-    private bool _holds;
+    private bool _holdsLock;
     private bool _knowsTimeline;
 
     protected override void Opened()
     {
         _openedAt = Stopwatch.GetTimestamp();
-        _holds = false;
+        _holdsLock = false;
         _knowsTimeline = false;
     }
 
@@ -26,23 +26,23 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
     }
 
     /// <remarks>The server may still believe in the connection before this one: then that one holds the lock, and this one asks again at the next pulse.</remarks>
-    protected override async Task HoldAsync(StoreSession db) =>
-        _holds = await db.AskAsync("SELECT pg_try_advisory_lock(@id)", ("id", Self!.Id)).ConfigureAwait(false) is true;
+    protected override async Task TakeLockAsync(StoreSession db) =>
+        _holdsLock = await db.AskAsync("SELECT pg_try_advisory_lock(@id)", ("id", Self!.Id)).ConfigureAwait(false) is true;
 
-    protected override void Release() => _holds = false; // With the connection.
+    protected override void ReleaseLock() => _holdsLock = false; // With the connection.
 
-    protected override async Task PulseAsync(StoreSession db)
+    protected override async Task WriteHeartbeatAsync(StoreSession db)
     {
-        if (!_holds) await HoldAsync(db).ConfigureAwait(false);
+        if (!_holdsLock) await TakeLockAsync(db).ConfigureAwait(false);
         if (!_knowsTimeline) Timeline = await TimelineAsync(db).ConfigureAwait(false);
         _knowsTimeline = true; // It cannot change while a session to a primary lasts.
-        await db.RunAsync($"UPDATE {Lives} SET pulse = pulse + 1 WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false);
+        await db.RunAsync($"UPDATE {Incarnations} SET pulse = pulse + 1 WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false);
     }
 
-    protected override bool MayProveDeaths(StoreSession db) => Stopwatch.GetElapsedTime(_openedAt) >= times.LocksBackWithin;
+    protected override bool MayProveCrashes(StoreSession db) => Stopwatch.GetElapsedTime(_openedAt) >= times.LocksRetakenWithin;
 
-    protected override async Task<IDisposable?> ProveDeathAsync(StoreSession db, Life life) =>
-        await db.AskAsync("SELECT pg_try_advisory_xact_lock(@id)", ("id", life.Id)).ConfigureAwait(false) is true ? new EndsWithTransaction() : null;
+    protected override async Task<IDisposable?> ProveCrashAsync(StoreSession db, Incarnation incarnation) =>
+        await db.AskAsync("SELECT pg_try_advisory_xact_lock(@id)", ("id", incarnation.Id)).ConfigureAwait(false) is true ? new EndsWithTransaction() : null;
 
     /// <summary>Changes when a standby is promoted; empty where the service does not tell.</summary>
     /// <exception cref="NpgsqlException">Any other failure, such as the server's shutdown.</exception>

@@ -11,10 +11,10 @@ internal static class SameDatabase
     private const string ActorName = "actorcluster-same-database";
     private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(5);
 
-    public static void Serve(ActorSystem system, MembershipTable table) => system.ActorOf(Props.Create(() => new Answerer(table)), ActorName);
+    public static void Serve(ActorSystem system, MembershipTable table) => system.ActorOf(Props.Create(() => new Responder(table)), ActorName);
 
     /// <summary>A member whose database lacks this node's row; null for none. Members that do not answer are passed over.</summary>
-    public static async Task<Address?> FindStrangerAsync(ActorSystem system, Life self)
+    public static async Task<Address?> FindMemberOnOtherDatabaseAsync(ActorSystem system, Incarnation self)
     {
         var cluster = Cluster.Get(system);
         var others = cluster.State.Members.Except(cluster.State.Unreachable).Where(member => member.UniqueAddress != cluster.SelfUniqueAddress).ToList();
@@ -22,13 +22,13 @@ internal static class SameDatabase
         return others.Where((_, i) => lacksRow[i]).FirstOrDefault()?.Address;
     }
 
-    private static async Task<bool> LacksRowAsync(ActorSystem system, Address member, Life self)
+    private static async Task<bool> LacksRowAsync(ActorSystem system, Address member, Incarnation self)
     {
         try
         {
             // A member without ActorCluster answers this by itself, and logs no dead letter.
             var found = await system.ActorSelection($"{member}/user/{ActorName}").Ask<ActorIdentity>(new Identify(null), AnswerWithin).ConfigureAwait(false);
-            return found.Subject is { } answerer && await answerer.Ask<int>(self.Id, AnswerWithin).ConfigureAwait(false) == 0;
+            return found.Subject is { } responder && await responder.Ask<int>(self.Id, AnswerWithin).ConfigureAwait(false) == 0;
         }
         catch (AskTimeoutException)
         {
@@ -37,7 +37,7 @@ internal static class SameDatabase
     }
 
     /// <summary>Replies with the number of rows that have an id.</summary>
-    private sealed class Answerer(MembershipTable table) : UntypedActor
+    private sealed class Responder(MembershipTable table) : UntypedActor
     {
         protected override void OnReceive(object message)
         {
@@ -48,7 +48,7 @@ internal static class SameDatabase
         {
             try
             {
-                asker.Tell((await table.ReadAsync().ConfigureAwait(false)).Lives.Count(life => life.Id == id), ActorRefs.NoSender);
+                asker.Tell((await table.ReadAsync().ConfigureAwait(false)).Incarnations.Count(incarnation => incarnation.Id == id), ActorRefs.NoSender);
             }
             catch (StoreUnavailableException)
             {

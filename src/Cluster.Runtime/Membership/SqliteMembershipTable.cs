@@ -15,7 +15,7 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
     private readonly string _folder = FolderOf(store);
     private readonly WriteTurn _writers = new(store);
     private FileStream? _lock;
-    private long _pulse;
+    private long _heartbeat;
 
     /// <summary>Where the files of the lives lie: beside the file itself, or who came by a symbolic link would find no lock of the others, and take them for dead.</summary>
     public static string FolderOf(StoreAddress store)
@@ -24,7 +24,7 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
         return (file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true)!).FullName + ".lives";
     }
 
-    public static string LockOf(StoreAddress store, long life) => Path.Combine(FolderOf(store), life.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
+    public static string LockOf(StoreAddress store, long incarnationId) => Path.Combine(FolderOf(store), incarnationId.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
 
     /// <remarks>Writes at once, so that nobody else decides meanwhile.</remarks>
     protected override async Task<StoreTransaction> BeginAsync(StoreSession db)
@@ -33,9 +33,9 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
         return await db.BeginAsync().ConfigureAwait(false);
     }
 
-    protected override void EndTurn() => _writers.Leave();
+    protected override void EndCall() => _writers.Leave();
 
-    protected override Task HoldAsync(StoreSession db)
+    protected override Task TakeLockAsync(StoreSession db)
     {
         if (_lock is not null) return Task.CompletedTask;
         Directory.CreateDirectory(_folder);
@@ -45,28 +45,28 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
         throw new ClusterStartException($"{_folder} is on a file system that keeps no locks, which nodes need to detect crashes. Put the file of Cluster:Store:Sqlite on a local disk.");
     }
 
-    protected override void Release()
+    protected override void ReleaseLock()
     {
         _writers.Dispose();
         if (_lock is null) return;
-        new Remains(this, Self!.Id, _lock).Dispose();
+        new LeftoverFiles(this, Self!.Id, _lock).Dispose();
         _lock = null;
     }
 
-    protected override Task PulseAsync(StoreSession db)
+    protected override Task WriteHeartbeatAsync(StoreSession db)
     {
         var bytes = new byte[sizeof(long)];
-        BinaryPrimitives.WriteInt64LittleEndian(bytes, ++_pulse);
-        using var file = File.OpenHandle(PulseFileOf(Self!.Id), FileMode.OpenOrCreate, FileAccess.Write, WithAll);
+        BinaryPrimitives.WriteInt64LittleEndian(bytes, ++_heartbeat);
+        using var file = File.OpenHandle(HeartbeatFileOf(Self!.Id), FileMode.OpenOrCreate, FileAccess.Write, WithAll);
         RandomAccess.Write(file, bytes, 0);
         return Task.CompletedTask;
     }
 
-    protected override long PulseOf(long life, long stored)
+    protected override long HeartbeatOf(long incarnationId, long stored)
     {
         try
         {
-            using var file = File.OpenHandle(PulseFileOf(life), share: WithAll);
+            using var file = File.OpenHandle(HeartbeatFileOf(incarnationId), share: WithAll);
             Span<byte> bytes = stackalloc byte[sizeof(long)];
             return RandomAccess.Read(file, bytes, 0) == sizeof(long) ? BinaryPrimitives.ReadInt64LittleEndian(bytes) : -1; // Caught in the middle of a write: it lives.
         }
@@ -76,34 +76,34 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
         }
     }
 
-    protected override bool MayProveDeaths(StoreSession db) => true;
+    protected override bool MayProveCrashes(StoreSession db) => true;
 
-    protected override Task<IDisposable?> ProveDeathAsync(StoreSession db, Life life)
+    protected override Task<IDisposable?> ProveCrashAsync(StoreSession db, Incarnation incarnation)
     {
         FileStream? taken = null;
-        try { taken = Take(life.Id, FileMode.Open); }
+        try { taken = Take(incarnation.Id, FileMode.Open); }
         catch (FileNotFoundException) { } // Given back in good order.
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException) { return Task.FromResult<IDisposable?>(null); }
-        return Task.FromResult<IDisposable?>(new Remains(this, life.Id, taken));
+        return Task.FromResult<IDisposable?>(new LeftoverFiles(this, incarnation.Id, taken));
     }
 
-    private string LockOf(long life) => LockOf(Store, life);
+    private string LockOf(long incarnationId) => LockOf(Store, incarnationId);
 
-    private string PulseFileOf(long life) => Path.Combine(_folder, life.ToString("x16", CultureInfo.InvariantCulture) + ".pulse");
+    private string HeartbeatFileOf(long incarnationId) => Path.Combine(_folder, incarnationId.ToString("x16", CultureInfo.InvariantCulture) + ".pulse");
 
     /// <exception cref="IOException">Somebody holds it.</exception>
-    private FileStream Take(long life, FileMode mode) => new(LockOf(life), mode, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
+    private FileStream Take(long incarnationId, FileMode mode) => new(LockOf(incarnationId), mode, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
 
     /// <summary>The files of a life that has ended. Nobody takes a life's lock twice.</summary>
-    private sealed class Remains(SqliteMembershipTable place, long life, FileStream? held) : IDisposable
+    private sealed class LeftoverFiles(SqliteMembershipTable place, long incarnationId, FileStream? held) : IDisposable
     {
         public void Dispose()
         {
             held?.Dispose(); // Windows deletes no file that is open.
             try
             {
-                File.Delete(place.PulseFileOf(life));
-                File.Delete(place.LockOf(life));
+                File.Delete(place.HeartbeatFileOf(incarnationId));
+                File.Delete(place.LockOf(incarnationId));
             }
             catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
             {

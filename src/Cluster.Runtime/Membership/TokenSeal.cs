@@ -11,7 +11,7 @@ namespace ActorCluster.Membership;
 /// <param name="purpose">A token for one is none for another.</param>
 internal sealed class TokenSeal(Func<ImmutableArray<string>> secrets, string purpose)
 {
-    private const int MarkBytes = 32;
+    private const int SignatureBytes = 32;
 
     private volatile byte[][] _keys = [];
 
@@ -22,11 +22,11 @@ internal sealed class TokenSeal(Func<ImmutableArray<string>> secrets, string pur
 
     private byte[][] Keys => _keys.Length > 0 ? _keys : _keys = [.. secrets().Select(KeyOf)];
 
-    public string Seal(ReadOnlySpan<byte> said)
+    public string Seal(ReadOnlySpan<byte> payload)
     {
-        var token = new byte[said.Length + MarkBytes];
-        said.CopyTo(token);
-        HMACSHA256.HashData(Keys[0], said, token.AsSpan(said.Length));
+        var token = new byte[payload.Length + SignatureBytes];
+        payload.CopyTo(token);
+        HMACSHA256.HashData(Keys[0], payload, token.AsSpan(payload.Length));
         return Base64Url.EncodeToString(token);
     }
 
@@ -36,9 +36,9 @@ internal sealed class TokenSeal(Func<ImmutableArray<string>> secrets, string pur
         byte[] bytes;
         try { bytes = Base64Url.DecodeFromChars(token); }
         catch (FormatException) { return null; }
-        return bytes.Length >= MarkBytes && Keys.Any(key => CryptographicOperations.FixedTimeEquals(HMACSHA256.HashData(key, bytes.AsSpan(..^MarkBytes)), bytes.AsSpan(^MarkBytes..))) ? bytes[..^MarkBytes] : null;
+        return bytes.Length >= SignatureBytes && Keys.Any(key => CryptographicOperations.FixedTimeEquals(HMACSHA256.HashData(key, bytes.AsSpan(..^SignatureBytes)), bytes.AsSpan(^SignatureBytes..))) ? bytes[..^SignatureBytes] : null;
     }
 
     private byte[] KeyOf(string secret) =>
-        HKDF.DeriveKey(HashAlgorithmName.SHA256, Encoding.UTF8.GetBytes(secret), MarkBytes, info: Encoding.ASCII.GetBytes(purpose));
+        HKDF.DeriveKey(HashAlgorithmName.SHA256, Encoding.UTF8.GetBytes(secret), SignatureBytes, info: Encoding.ASCII.GetBytes(purpose));
 }

@@ -19,15 +19,15 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
     private readonly ExtendedActorSystem _system = (ExtendedActorSystem)Context.System;
     private readonly AkkaLogger _log = new(Context.GetLogger());
     private readonly NodeTimes _times = NodeTimes.Of(options.Downing, options.Store.Postgres.Length > 0);
-    private readonly Dictionary<UniqueAddress, long> _strangers = [];
-    private readonly HashSet<string> _told = [];
-    private volatile NodeLife? _life;
+    private readonly Dictionary<UniqueAddress, long> _unregistered = [];
+    private readonly HashSet<string> _logged = [];
+    private volatile MembershipAgent? _membership;
 
     protected override void PreStart()
     {
-        Action<Address> suspect = address => _life?.Suspect(address), shunned = by => _life?.Shunned(by);
-        Context.ActorOf(Props.Create(() => new CrashEvidence(suspect, shunned)), "crash-evidence");
-        _ = Task.Run(LiveAsync);
+        Action<Address> suspect = address => _membership?.Suspect(address), quarantinedBy = by => _membership?.QuarantinedBy(by);
+        Context.ActorOf(Props.Create(() => new ConnectionFailureListener(suspect, quarantinedBy)), "crash-evidence");
+        _ = Task.Run(RunAsync);
         _ = Task.Run(GuardAsync);
     }
 
@@ -35,7 +35,7 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
 
     protected override void OnReceive(object message) => Unhandled(message);
 
-    private async Task LiveAsync()
+    private async Task RunAsync()
     {
         var store = StorePasswordSetup.Apply(_system, StoreLocation.Of(options.Store));
         try
@@ -48,18 +48,18 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
             }, [identity], _stop.Token).ConfigureAwait(false);
             using var witnesses = new Witnesses(options.Downing.WitnessList, _log);
             var setup = NodeSetup.Of(_system);
-            var place = MembershipTable.At(store, _times);
-            var self = setup?.Node.NewRow(cluster) ?? Life.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}");
-            var entering = new Entering(cluster, place, self, rules.Shared(options.Downing), _times);
-            await using var life = _life = new NodeLife(_system, place, self, entering, rules with { WitnessesSeen = witnesses.SeenWithin }, _times, _log);
-            life.Start();
-            setup?.OfDowningProvider.SetResult((life, identity.Value));
-            if (await Task.WhenAny(life.Ended, Task.Delay(Timeout.Infinite, _stop.Token)).ConfigureAwait(false) == life.Ended) Stop();
+            var table = MembershipTable.At(store, _times);
+            var self = setup?.Node.NewRow(cluster) ?? Incarnation.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}");
+            var joiner = new StandaloneJoiner(cluster, table, self, rules.Shared(options.Downing), _times);
+            await using var membership = _membership = new MembershipAgent(_system, table, self, joiner, rules with { WitnessesSeen = witnesses.SeenWithin }, _times, _log);
+            membership.Start();
+            setup?.OfDowningProvider.SetResult((membership, identity.Value));
+            if (await Task.WhenAny(membership.Ended, Task.Delay(Timeout.Infinite, _stop.Token)).ConfigureAwait(false) == membership.Ended) Stop();
         }
-        catch (ClusterStartException refused)
+        catch (ClusterStartException rejection)
         {
-            _log.Refused(refused.Message);
-            NodeSetup.Of(_system)?.OfDowningProvider.TrySetException(refused);
+            _log.Refused(rejection.Message);
+            NodeSetup.Of(_system)?.OfDowningProvider.TrySetException(rejection);
             Stop();
         }
         catch (OperationCanceledException)
@@ -73,34 +73,34 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
     {
         for (var started = Stopwatch.GetTimestamp(); !_stop.IsCancellationRequested; await Task.Delay(Tick).ConfigureAwait(false))
         {
-            var unheard = cluster.State.Members
+            var unreachable = cluster.State.Members
                 .Where(m => m.Status is not (MemberStatus.Down or MemberStatus.Exiting) && !cluster.FailureDetector.IsAvailable(m.Address)).Select(m => m.UniqueAddress).ToList();
             // Nothing fences the actors of a plain system, and whoever is not heard may have the store.
-            if (unheard.Count > 0 && Stopwatch.GetElapsedTime(_life?.ReadAt ?? started) >= _times.LostAfter)
+            if (unreachable.Count > 0 && Stopwatch.GetElapsedTime(_membership?.ReadAt ?? started) >= _times.UnresponsiveAfter)
             {
-                _log.Ends($"it can reach neither the database nor {unheard[0].Address}, so others may continue without it");
+                _log.Ends($"it can reach neither the database nor {unreachable[0].Address}, so others may continue without it");
                 Stop();
                 return;
             }
-            if (_life is not { Joined.IsCompleted: true, Ended.IsCompleted: false } life) continue;
-            DownStrangers(unheard.FindAll(m => !life.Roster.Lives.Any(l => l.Is(m))));
-            WarnOfSettings([.. life.Roster.In.UnionBy([life.Self], l => l.Id)]);
+            if (_membership is not { Joined.IsCompleted: true, Ended.IsCompleted: false } membership) continue;
+            DownUnregistered(unreachable.FindAll(m => !membership.Snapshot.Incarnations.Any(row => row.Is(m))));
+            WarnOfSettings([.. membership.Snapshot.Members.UnionBy([membership.Self], row => row.Id)]);
         }
     }
 
     /// <summary>A plain system has no doctor.</summary>
-    private void WarnOfSettings(List<Life> members)
+    private void WarnOfSettings(List<Incarnation> members)
     {
         foreach (var danger in SettingsChecks.OfDowning(options.Downing, rules.Resolver, members).Append(SettingsChecks.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count)))
-            if (danger is not null && _told.Add(danger)) _log.Found(LogLevel.Warning, danger);
+            if (danger is not null && _logged.Add(danger)) _log.Found(LogLevel.Warning, danger);
     }
 
     /// <summary>A member that went before it had a row cannot be declared out there, and would keep all others from coming and going.</summary>
-    private void DownStrangers(List<UniqueAddress> unheard)
+    private void DownUnregistered(List<UniqueAddress> unreachable)
     {
-        foreach (var back in _strangers.Keys.Except(unheard).ToList()) _strangers.Remove(back);
-        foreach (var member in unheard)
-            if (!_strangers.TryAdd(member, Stopwatch.GetTimestamp()) && Stopwatch.GetElapsedTime(_strangers[member]) >= 2 * _times.SilentAfter) cluster.Down(member.Address);
+        foreach (var back in _unregistered.Keys.Except(unreachable).ToList()) _unregistered.Remove(back);
+        foreach (var member in unreachable)
+            if (!_unregistered.TryAdd(member, Stopwatch.GetTimestamp()) && Stopwatch.GetElapsedTime(_unregistered[member]) >= 2 * _times.SilentAfter) cluster.Down(member.Address);
     }
 
     private void Stop()

@@ -42,7 +42,7 @@ public sealed class StoreDowningProvider : IDowningProvider
     {
         var detector = config.GetConfig("akka.cluster.failure-detector");
         var missesLinks = detector.GetTimeSpan("heartbeat-interval") + detector.GetTimeSpan("acceptable-heartbeat-pause");
-        var missesStore = NodeTimes.Of(options.Downing, options.Store.Postgres.Length > 0).LostAfter;
+        var missesStore = NodeTimes.Of(options.Downing, options.Store.Postgres.Length > 0).UnresponsiveAfter;
         return (missesLinks > missesStore ? missesLinks : missesStore) - TimeSpan.FromSeconds(1);
     }
 

@@ -30,6 +30,6 @@ internal sealed class FoldedNames(NodeState node) : NodeFeature
         }
     }
 
-    public override void Serve(NodeContext context, NodeLife life) =>
+    public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.WhileServing.Start(stop => RefreshAsync(node.Store, stop).WaitAsync(stop), context.Log);
 }

@@ -85,7 +85,7 @@ public sealed class BackupTests(ITestOutputHelper output)
     [Fact]
     public async Task A_folder_that_cannot_be_written_is_a_warning_of_the_doctor()
     {
-        await using var net = new TestNet(output) { Settings = (_, o) => o.Backup.Folder = o.Store.Sqlite, Times = times => times with { ExaminedEvery = TimeSpan.FromSeconds(0.5) } };
+        await using var net = new TestNet(output) { Settings = (_, o) => o.Backup.Folder = o.Store.Sqlite, Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.5) } };
         await net.StartInOrderAsync("ann");
         await net.NotedAsync("ann Warning: No backup can be made");
     }

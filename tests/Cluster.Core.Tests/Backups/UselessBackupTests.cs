@@ -14,7 +14,7 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         await using var net = new TestNet(output)
         {
             Settings = (_, options) => options.Backup = new() { Folder = Path.Combine(options.Data, "share"), Schedule = "*/5 * * * * ?" },
-            Times = times => times with { ExaminedEvery = TimeSpan.FromSeconds(0.5) },
+            Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.5) },
         };
         var ann = (await net.StartInOrderAsync("ann"))[0];
         await WarnsAsync("Cluster:Backup:Folder is on the database's disk");

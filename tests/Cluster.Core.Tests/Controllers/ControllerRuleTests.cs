@@ -65,19 +65,19 @@ public sealed class ControllerRuleTests
         Assert.Equal(better, ControllerRule.Preferred(Sight(holder, holder, "runs", null, 0, heldFor, upFor, true), Enum.Parse<SingletonMode>(mode), s_times)?.Name);
 
     [Theory] // Holder's life | why it is out | seconds that the row stands still | PostgreSQL | free
-    [InlineData("in", "", 4.9, false, false)]
-    [InlineData("in", "", 5, false, true)] // Its term is over, and its work has ended or its process has.
-    [InlineData("out", "its process has ended, says ann", 0, false, true)]
-    [InlineData("out", "its process has ended, says ann", 1.4, true, false)] // It may have lost its session and its links, and live.
-    [InlineData("out", "its process has ended, says ann", 1.5, true, true)]
-    [InlineData("out", "other members did not hear it, says ann", 4.9, false, false)] // It lives, and must read it.
-    [InlineData("out", "it left in good order", 4.9, false, false)]
+    [InlineData("up", "", 4.9, false, false)]
+    [InlineData("up", "", 5, false, true)] // Its term is over, and its work has ended or its process has.
+    [InlineData("down", "its process has ended, says ann", 0, false, true)]
+    [InlineData("down", "its process has ended, says ann", 1.4, true, false)] // It may have lost its session and its links, and live.
+    [InlineData("down", "its process has ended, says ann", 1.5, true, true)]
+    [InlineData("down", "other members did not hear it, says ann", 4.9, false, false)] // It lives, and must read it.
+    [InlineData("down", "it left in good order", 4.9, false, false)]
     public void A_row_is_free_when_nothing_of_its_holder_can_run(string state, string why, double stillFor, bool isPostgres, bool isFree)
     {
-        var roster = Rows.Of($"ann bob:{state}");
-        roster = roster with { Lives = [.. roster.Lives.Select(l => l with { Why = why })] };
+        var snapshot = Rows.Of($"ann bob:{state}");
+        snapshot = snapshot with { Incarnations = [.. snapshot.Incarnations.Select(row => row with { DownReason = why })] };
         var times = isPostgres ? ControllerTimes.Postgres : s_times;
-        Assert.Equal(isFree, ControllerRule.IsFree(new ControllerRow("c", "bob", roster.Find("bob").Id, 7), TimeSpan.FromSeconds(stillFor), roster, times, mayBeOld: false));
+        Assert.Equal(isFree, ControllerRule.IsFree(new ControllerRow("c", "bob", snapshot.Find("bob").Id, 7), TimeSpan.FromSeconds(stillFor), snapshot, times, mayBeOld: false));
     }
 
     [Theory]
@@ -88,8 +88,8 @@ public sealed class ControllerRuleTests
     public void The_order_of_succession_follows_hosts_and_mode(string hosts, string mode, string order)
     {
         var plan = new ControllerPlan("c", [.. hosts.Split(',', StringSplitOptions.RemoveEmptyEntries)], Enum.Parse<SingletonMode>(mode));
-        var (roster, row) = (Rows.Of("ann bob carl dora:starting eve:out fred"), new ControllerRow("c") { Hosts = [1, 2, 3, 4, 5] }); // Fred's program does not have it, or is not ready.
-        Assert.Equal(order, string.Join(' ', plan.Succession(roster, row).Select(l => l.Name)));
+        var (snapshot, row) = (Rows.Of("ann bob carl dora:starting eve:down fred"), new ControllerRow("c") { Hosts = [1, 2, 3, 4, 5] }); // Fred's program does not have it, or is not ready.
+        Assert.Equal(order, string.Join(' ', plan.Succession(snapshot, row).Select(entry => entry.Name)));
     }
 
     [Theory]

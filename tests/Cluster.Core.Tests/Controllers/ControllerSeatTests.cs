@@ -15,7 +15,7 @@ namespace ActorCluster.Tests.Controllers;
 /// <summary>One controller on one node, without the node around it.</summary>
 public sealed class ControllerSeatTests : IAsyncLifetime
 {
-    private static readonly Life s_ann = new() { Id = 1, Name = "ann", Address = "akka.ssl.tcp://collab@ann:8091", Uid = 1 };
+    private static readonly Incarnation s_ann = new() { Id = 1, Name = "ann", Address = "akka.ssl.tcp://collab@ann:8091", Uid = 1 };
     private static readonly ControllerTimes s_times = ControllerTimes.Default;
 
     private readonly FakeTimeProvider _clock = new();
@@ -33,7 +33,7 @@ public sealed class ControllerSeatTests : IAsyncLifetime
         await ClusterSchema.PrepareAsync(store, FormerRoom.All(store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
         (_place, _rows) = (new SqliteMembershipTable(store), new ControllerStore(store));
         await _place.RegisterAsync(s_ann);
-        await _place.FoundAsync("c1", "", "mark");
+        await _place.BootstrapAsync("c1", "", "mark");
         await _place.EnterAsync("c1", "mark");
         await _rows.EnterAsync("c", 1);
         var setup = new ControllerSetup(new ControllerPlan("c", [], SingletonMode.Sticky), services => services.GetRequiredService<Script>());
@@ -65,11 +65,11 @@ public sealed class ControllerSeatTests : IAsyncLifetime
     public async Task Who_is_declared_out_ends_its_work_before_its_row_is_free()
     {
         await UntilAsync(() => Seen.Terms.Count == 1);
-        await _place.LeaveAsync(OutReasons.Words(OutReason.CutOff)); // As others would.
+        await _place.LeaveAsync(DownReasons.Text(DownReason.Partitioned)); // As others would.
         await UntilAsync(() => Seen.Terms.Single().Term.IsOver); // It still takes itself for a member.
-        Assert.Equal(1, (await RowAsync()).Life);
+        Assert.Equal(1, (await RowAsync()).IncarnationId);
         await UntilAsync(() => _seat.IsIdle, mayHost: false);
-        Assert.Equal(0, (await RowAsync()).Life);
+        Assert.Equal(0, (await RowAsync()).IncarnationId);
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class ControllerSeatTests : IAsyncLifetime
         {
             Assert.True(since.Elapsed < TimeSpan.FromSeconds(20), $"Not so after 20 s; the row says {await RowAsync()}.");
             _clock.Advance(s_times.LookEvery);
-            await _seat.TurnAsync(await RowAsync(), await _place.BeatAsync(), mayHost);
+            await _seat.TurnAsync(await RowAsync(), await _place.HeartbeatAsync(), mayHost);
         }
     }
 

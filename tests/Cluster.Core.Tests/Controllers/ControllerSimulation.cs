@@ -12,14 +12,14 @@ internal sealed class ControllerSimulation
     private const double FaultsUntil = 60;
     private const double End = 90;
 
-    private readonly PriorityQueue<(SimulatedHost Host, int Life, IEnumerator<double> Task), double> _tasks = new();
+    private readonly PriorityQueue<(SimulatedHost Host, int IncarnationId, IEnumerator<double> Task), double> _tasks = new();
     private readonly ControllerPlan _plan = new("c", [], SingletonMode.Sticky);
     private readonly ControllerTimes _times;
     private readonly SimulatedHost[] _hosts;
     private readonly bool _isCareful;
     private readonly Random _random;
     private ControllerRow _row = new("c");
-    private Roster _roster = Rows.Of("ann bob carl");
+    private MembershipSnapshot _snapshot = Rows.Of("ann bob carl");
     private double _now;
     private double _lastEffect;
     private long _highest;
@@ -30,7 +30,7 @@ internal sealed class ControllerSimulation
         _isCareful = isCareful;
         _times = ControllerTimes.Default with { TakenAfter = takenAfter ?? ControllerTimes.Default.TakenAfter };
         // A tenth between two clocks is a hundred times more than real ones drift.
-        _hosts = [.. _roster.Lives.Select(l => new SimulatedHost(l.Name, l.Id, 0.95 + (0.1 * _random.NextDouble()), _random.Next(1_000)))];
+        _hosts = [.. _snapshot.Incarnations.Select(row => new SimulatedHost(row.Name, row.Id, 0.95 + (0.1 * _random.NextDouble()), _random.Next(1_000)))];
     }
 
     /// <summary>What went wrong first, in words; null for nothing.</summary>
@@ -42,7 +42,7 @@ internal sealed class ControllerSimulation
         while (Finding is null && _tasks.TryDequeue(out var next, out var at) && at < End)
         {
             _now = at;
-            if (next.Life != next.Host.Lives) continue; // It was killed.
+            if (next.IncarnationId != next.Host.Starts) continue; // It was killed.
             if (next.Host.FrozenUntil > at) _tasks.Enqueue(next, next.Host.FrozenUntil);
             else if (next.Task.MoveNext()) _tasks.Enqueue(next, at + next.Task.Current);
         }
@@ -52,7 +52,7 @@ internal sealed class ControllerSimulation
     private void Begin(SimulatedHost host)
     {
         host.Begin(new ControllerMemory(_plan, _times));
-        foreach (var task in (IEnumerable<double>[])[Look(host), Act(host), Suffer(host)]) _tasks.Enqueue((host, host.Lives, task.GetEnumerator()), _now + (_random.NextDouble() / 10));
+        foreach (var task in (IEnumerable<double>[])[Look(host), Act(host), Suffer(host)]) _tasks.Enqueue((host, host.Starts, task.GetEnumerator()), _now + (_random.NextDouble() / 10));
     }
 
     /// <summary>As the real host does it: look at the row, ask the rule, do it.</summary>
@@ -61,13 +61,13 @@ internal sealed class ControllerSimulation
         while (true)
         {
             yield return Way();
-            var (row, roster) = (_row with { Hosts = [.. _roster.In.Select(l => l.Id)] }, _roster);
+            var (row, snapshot) = (_row with { Hosts = [.. _snapshot.Members.Select(entry => entry.Id)] }, _snapshot);
             yield return Way();
             var now = host.Time(_now);
-            host.Memory.Saw(row, roster, "", now);
-            if (host.HasEnded(now) && (row.Life, row.Token) != (host.Life, host.Token)) host.Forget();
+            host.Memory.Saw(row, snapshot, "", now);
+            if (host.HasEnded(now) && (row.IncarnationId, row.Token) != (host.IncarnationId, host.Token)) host.Forget();
             var own = host.Token > 0 ? new OwnTerm(host.Token, host.HasEnded(now), host.EndsAt is not null, true, now - host.RenewedAt, now - host.HeldSince) : null;
-            var step = ControllerRule.Next(host.Memory.Sight(host.Life, roster.Find(host.Life)?.State == LifeState.In, own, now), _plan.Mode, _times);
+            var step = ControllerRule.Next(host.Memory.Sight(host.IncarnationId, snapshot.Find(host.IncarnationId)?.State == IncarnationState.Up, own, now), _plan.Mode, _times);
             if (step is ControllerStep.Stop or ControllerStep.Lose) host.EndsAt ??= now + TimeSpan.FromSeconds(_random.NextDouble());
             if (step == ControllerStep.Lose) host.OverAt = now;
             if (step is ControllerStep.Take or ControllerStep.Renew or ControllerStep.Release or ControllerStep.Stay)
@@ -85,13 +85,13 @@ internal sealed class ControllerSimulation
 
     private bool Store(SimulatedHost host, ControllerStep step, ControllerRow seen)
     {
-        var isMember = _roster.Find(host.Life)?.State == LifeState.In;
-        var isHolder = (_row.Life, _row.Token) == (host.Life, seen.Token);
+        var isMember = _snapshot.Find(host.IncarnationId)?.State == IncarnationState.Up;
+        var isHolder = (_row.IncarnationId, _row.Token) == (host.IncarnationId, seen.Token);
         ControllerRow? next = step switch
         {
-            ControllerStep.Take when isMember && (_row.Token, _row.Renewal) == (seen.Token, seen.Renewal) => _row with { Node = host.Name, Life = host.Life, Token = _row.Token + 1, Wanted = "" },
+            ControllerStep.Take when isMember && (_row.Token, _row.Renewal) == (seen.Token, seen.Renewal) => _row with { Node = host.Name, IncarnationId = host.IncarnationId, Token = _row.Token + 1, Wanted = "" },
             ControllerStep.Renew when isMember && isHolder => _row,
-            ControllerStep.Release when isHolder => _row with { Node = "", Life = 0 },
+            ControllerStep.Release when isHolder => _row with { Node = "", IncarnationId = 0 },
             ControllerStep.Stay when isHolder => _row with { Wanted = "" },
             _ => null,
         };
@@ -130,15 +130,15 @@ internal sealed class ControllerSimulation
                     host.FrozenUntil = _now + (12 * _random.NextDouble());
                     break;
                 case 1: // Killed: the others find it, and it comes back as another life.
-                    var dead = host.Life;
+                    var dead = host.IncarnationId;
                     host.Die(_random.Next());
-                    _tasks.Enqueue((host, host.Lives, Return(host, dead).GetEnumerator()), _now + _random.NextDouble());
+                    _tasks.Enqueue((host, host.Starts, Return(host, dead).GetEnumerator()), _now + _random.NextDouble());
                     yield break;
                 case 2: // Cut off: it finds out by itself.
-                    Mark(host.Life, "other members did not hear it, says somebody");
+                    Mark(host.IncarnationId, "other members did not hear it, says somebody");
                     yield return 4;
                     host.Die(_random.Next());
-                    _tasks.Enqueue((host, host.Lives, Return(host, 0).GetEnumerator()), _now);
+                    _tasks.Enqueue((host, host.Starts, Return(host, 0).GetEnumerator()), _now);
                     yield break;
                 default:
                     _row = _row with { Wanted = _hosts[_random.Next(3)].Name };
@@ -151,11 +151,11 @@ internal sealed class ControllerSimulation
     {
         Mark(dead, "its process has ended, says somebody");
         yield return 3 * _random.NextDouble();
-        _roster = _roster with { Lives = _roster.Lives.Add(_roster.Lives[0] with { Id = host.Life, Name = host.Name, State = LifeState.In, Why = "", Place = _roster.Lives.Length + 1 }) };
+        _snapshot = _snapshot with { Incarnations = _snapshot.Incarnations.Add(_snapshot.Incarnations[0] with { Id = host.IncarnationId, Name = host.Name, State = IncarnationState.Up, DownReason = "", Ordinal = _snapshot.Incarnations.Length + 1 }) };
         Begin(host);
     }
 
-    private void Mark(long life, string why) => _roster = _roster with { Lives = [.. _roster.Lives.Select(l => l.Id == life ? l with { State = LifeState.Out, Why = why } : l)] };
+    private void Mark(long incarnationId, string why) => _snapshot = _snapshot with { Incarnations = [.. _snapshot.Incarnations.Select(row => row.Id == incarnationId ? row with { State = IncarnationState.Down, DownReason = why } : row)] };
 
     /// <summary>One way to the store or back: milliseconds as a rule, sometimes seconds.</summary>
     private double Way() => _now < FaultsUntil && _random.Next(20) == 0 ? 3 * _random.NextDouble() : 0.01 * _random.NextDouble();

@@ -28,9 +28,9 @@ public abstract class ControllerStoreTests : IAsyncLifetime
         foreach (var open in _open) await open.DisposeAsync();
     }
 
-    private (ControllerStore Rows, MembershipTable Place, Life Life) Ann { get; set; }
+    private (ControllerStore Rows, MembershipTable Table, Incarnation Incarnation) Ann { get; set; }
 
-    private (ControllerStore Rows, MembershipTable Place, Life Life) Bob { get; set; }
+    private (ControllerStore Rows, MembershipTable Table, Incarnation Incarnation) Bob { get; set; }
 
     [Fact]
     public async Task Of_two_that_take_the_same_row_one_gets_it_and_each_term_has_a_higher_number()
@@ -42,7 +42,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
             var got = await Task.WhenAll(Ann.Rows.TakeAsync(seen, "ann", 1), Bob.Rows.TakeAsync(seen, "bob", 2));
             Assert.Single(got, yes => yes);
             var row = await SeenAsync();
-            Assert.Equal((token, got[0] ? "ann" : "bob", got[0] ? 1 : 2), (row.Token, row.Node, row.Life));
+            Assert.Equal((token, got[0] ? "ann" : "bob", got[0] ? 1 : 2), (row.Token, row.Node, row.IncarnationId));
         }
     }
 
@@ -67,12 +67,12 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     {
         await Ann.Rows.EnterAsync(Name, 1);
         await Ann.Rows.TakeAsync(await SeenAsync(), "ann", 1);
-        Assert.True(await Bob.Place.DeclareOutAsync((await Bob.Place.BeatAsync()).Find(1)!, OutReason.CutOff));
+        Assert.True(await Bob.Table.DownAsync((await Bob.Table.HeartbeatAsync()).Find(1)!, DownReason.Partitioned));
 
         Assert.False(await Ann.Rows.RenewAsync(Name, 1, 1));
         Assert.False(await Ann.Rows.TakeAsync(await SeenAsync(), "ann", 1));
         Assert.True(await Ann.Rows.ReleaseAsync(await SeenAsync()));
-        Assert.Equal(0, (await SeenAsync()).Life);
+        Assert.Equal(0, (await SeenAsync()).IncarnationId);
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
         Assert.Equal([1, 2], (await SeenAsync()).Hosts.Order());
         await Ann.Rows.LeaveAsync(Name, 1);
         Assert.Equal([2], (await SeenAsync()).Hosts.Order());
-        await Bob.Place.LeaveAsync("it left");
+        await Bob.Table.LeaveAsync("it left");
         await Ann.Rows.EnterAsync(Name, 1);
         Assert.Equal([1], (await SeenAsync()).Hosts.Order());
     }
@@ -121,13 +121,13 @@ public abstract class ControllerStoreTests : IAsyncLifetime
 
     private async Task<ControllerRow> SeenAsync() => (await Bob.Rows.ReadAsync()).Single();
 
-    private async Task<(ControllerStore, MembershipTable, Life)> MemberAsync(string name, long id)
+    private async Task<(ControllerStore, MembershipTable, Incarnation)> MemberAsync(string name, long id)
     {
-        var (place, rows, life) = (NewPlace(), new ControllerStore(Store), new Life { Id = id, Name = name, Address = $"akka.ssl.tcp://collab@{name}:8091", Uid = (int)id });
-        _open.AddRange([place, rows]);
-        await place.RegisterAsync(life);
-        await place.FoundAsync("c1", "", "mark"); // The first does.
-        Assert.True(await place.EnterAsync("c1", "mark"));
-        return (rows, place, life);
+        var (table, rows, incarnation) = (NewPlace(), new ControllerStore(Store), new Incarnation { Id = id, Name = name, Address = $"akka.ssl.tcp://collab@{name}:8091", Uid = (int)id });
+        _open.AddRange([table, rows]);
+        await table.RegisterAsync(incarnation);
+        await table.BootstrapAsync("c1", "", "mark"); // The first does.
+        Assert.True(await table.EnterAsync("c1", "mark"));
+        return (rows, table, incarnation);
     }
 }

@@ -3,14 +3,14 @@ using ActorCluster.Controllers;
 namespace ActorCluster.Tests.Controllers;
 
 /// <summary>One process after the other of a node, with a clock that runs at a pace of its own.</summary>
-internal sealed class SimulatedHost(string name, long life, double pace, double clock)
+internal sealed class SimulatedHost(string name, long incarnationId, double pace, double clock)
 {
     public string Name { get; } = name;
 
-    public long Life { get; private set; } = life;
+    public long IncarnationId { get; private set; } = incarnationId;
 
     /// <summary>How many processes there were.</summary>
-    public int Lives { get; private set; }
+    public int Starts { get; private set; }
 
     public ControllerMemory Memory { get; private set; } = null!;
 
@@ -38,11 +38,11 @@ internal sealed class SimulatedHost(string name, long life, double pace, double 
 
     public void Forget() => (Token, EndsAt) = (0, null);
 
-    public void Die(int nextLife)
+    public void Die(int nextIncarnationId)
     {
         Forget();
-        (Life, FrozenUntil) = (nextLife, 0);
-        Lives++;
+        (IncarnationId, FrozenUntil) = (nextIncarnationId, 0);
+        Starts++;
     }
 
     /// <summary>The store has said yes.</summary>
@@ -51,7 +51,7 @@ internal sealed class SimulatedHost(string name, long life, double pace, double 
         if (!isNew && asked >= OverAt) return;
         if (isNew)
         {
-            if (seen.Life != Life) HeldSince = asked;
+            if (seen.IncarnationId != IncarnationId) HeldSince = asked;
             (Token, EndsAt) = (seen.Token + 1, null);
         }
         (RenewedAt, OverAt) = (asked, asked + lastsFor);

@@ -22,7 +22,7 @@ public sealed class SwitchRuleTests
     [InlineData("ann", "carl", 7, "not 7 carl does not answer; nothing was changed.")]
     [InlineData("ann>carl", "bob", 7, "not 7 c is on its way to carl.")]
     public void Only_the_term_that_was_named_ends(string row, string to, long term, string answer) =>
-        Assert.Equal(answer, Text(SwitchRule.Decide(s_plan, to, term, Row(row, 7), Rows.Of("ann bob carl dora eve:out"), life => life.Name != "carl")));
+        Assert.Equal(answer, Text(SwitchRule.Decide(s_plan, to, term, Row(row, 7), Rows.Of("ann bob carl dora eve:down"), incarnation => incarnation.Name != "carl")));
 
     [Theory]
     [InlineData("ann>bob", 7, "")]

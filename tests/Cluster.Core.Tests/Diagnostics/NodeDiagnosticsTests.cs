@@ -100,7 +100,7 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
     private static Task<NodeReadiness> NotReadyAsync(TestNode node, string why) =>
         TestCluster.UntilAsync(why, () => node.Get<IGatewayNode>().Readiness, ready => ready is (false, var reason) && reason.StartsWith(why, StringComparison.Ordinal));
 
-    private TestNet Net() => new(output) { Times = times => times with { ExaminedEvery = TimeSpan.FromSeconds(0.5) } };
+    private TestNet Net() => new(output) { Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.5) } };
 
     private sealed class AllIn(string shard) : IMessageExtractor
     {

@@ -123,19 +123,19 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
     {
         await using var line = await LineAsync();
         using var store = new TestStore(line.Store);
-        var (id, lives, life) = (Guid.NewGuid(), line.Store.Table("ac_life"), new Life { Id = 7, Name = "ann", Address = "", Uid = 1 });
-        store.Execute($"INSERT INTO {lives} VALUES(7, 'ann', '', 1, '', '', '', '', 1, '', 0, 'Out', 1, '')");
+        var (id, incarnations, incarnation) = (Guid.NewGuid(), line.Store.Table("ac_life"), new Incarnation { Id = 7, Name = "ann", Address = "", Uid = 1 });
+        store.Execute($"INSERT INTO {incarnations} VALUES(7, 'ann', '', 1, '', '', '', '', 1, '', 0, 'Out', 1, '')");
         await line.TransactAsync(async db =>
         {
             var ledger = new JobTable(line.Store, db);
             await ledger.AddAsync([new NewJob(id, Kind, "")]);
             for (var attempt = 1; attempt <= JobTable.LossesMax; attempt++)
             {
-                Assert.Empty(await ledger.TakeAsync(life, [Kind], 1));
-                await db.RunAsync($"UPDATE {lives} SET state = 'In'; UPDATE {line.Store.Table("ac_job")} SET since = 0");
-                Assert.Single(await ledger.TakeAsync(life, [Kind], 1));
-                await ledger.EndAsync(life.Id, [(id, attempt - 1, JobEnd.Returned("late"))]);
-                await db.RunAsync($"UPDATE {lives} SET state = 'Out'");
+                Assert.Empty(await ledger.TakeAsync(incarnation, [Kind], 1));
+                await db.RunAsync($"UPDATE {incarnations} SET state = 'In'; UPDATE {line.Store.Table("ac_job")} SET since = 0");
+                Assert.Single(await ledger.TakeAsync(incarnation, [Kind], 1));
+                await ledger.EndAsync(incarnation.Id, [(id, attempt - 1, JobEnd.Returned("late"))]);
+                await db.RunAsync($"UPDATE {incarnations} SET state = 'Out'");
                 Assert.Equal(1, await ledger.FreeLostAsync());
             }
             Assert.Equal(JobState.Failed, (await ledger.FindAsync(id))!.State);

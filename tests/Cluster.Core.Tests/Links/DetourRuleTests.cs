@@ -8,7 +8,7 @@ public sealed class DetourRuleTests
     [Theory]
     [InlineData("ann bob carl", "bob", 0, "carl")]
     [InlineData("ann:starting bob carl", "bob", 7, "carl")]
-    [InlineData("ann bob carl:out dora:starting", "bob", 0, "")]
+    [InlineData("ann bob carl:down dora:starting", "bob", 0, "")]
     [InlineData("ann bob carl", "bob carl", 0, "")]
     [InlineData("ann bob carl dora eve finn", "bob", 0, "carl dora eve")]
     [InlineData("ann bob carl dora eve finn", "bob", 1, "finn carl dora")]
@@ -16,8 +16,8 @@ public sealed class DetourRuleTests
     [InlineData("ann bob carl dora eve finn", "bob carl dora eve", 0, "")]
     public void Whom_ann_asks_to_pass_her_on(string rows, string broken, int turn, string asked)
     {
-        var roster = Rows.Of(rows);
-        var helpers = DetourRule.Helpers(roster, roster.Find("ann").Id, [.. broken.Split(' ').Select(name => roster.Find(name).Id)], turn);
-        Assert.Equal(asked, string.Join(' ', helpers.Select(l => l.Name)));
+        var snapshot = Rows.Of(rows);
+        var helpers = DetourRule.Helpers(snapshot, snapshot.Find("ann").Id, [.. broken.Split(' ').Select(name => snapshot.Find(name).Id)], turn);
+        Assert.Equal(asked, string.Join(' ', helpers.Select(row => row.Name)));
     }
 }

@@ -19,7 +19,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     private readonly List<ActorSystem> _systems = [];
-    private readonly ConcurrentBag<Life> _members = [];
+    private readonly ConcurrentBag<Incarnation> _members = [];
     private readonly ConcurrentBag<Address> _suspects = [];
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -39,7 +39,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
         var (ann, bob, carl) = (Start(), Start(), Start());
         Assert.False(await ann.Transport.Dialler.ReachesAsync(bob.Address, carl.Address));
 
-        _members.Add(bob.Life);
+        _members.Add(bob.Incarnation);
         ann.Ways.Lead(bob.Address, carl.Address);
         await ann.EchoesAsync(bob);
         Assert.True(Assert.Single(ann.Transport.Links).IsDetour);
@@ -64,7 +64,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
     public async Task What_is_watched_is_not_forgotten_while_one_member_cannot_dial_another()
     {
         var (ann, bob) = (Start(), Start());
-        _members.Add(bob.Life);
+        _members.Add(bob.Incarnation);
         await WatchAsync("first");
 
         ann.Ways.Lead(bob.Address, Start(secret: new(["another"])).Address);
@@ -88,7 +88,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
     public async Task A_dial_that_Akka_has_given_up_leaves_no_link_behind()
     {
         var (ann, bob) = (Start(), Start());
-        _members.Add(bob.Life);
+        _members.Add(bob.Incarnation);
         ann.Ways.Lead(bob.Address, Start(secret: new(["another"])).Address);
         ann.System.ActorSelection($"{bob.Address}/user/echo").Tell("hello");
         await TestCluster.UntilAsync("ann dials", () => !_suspects.IsEmpty);
@@ -105,7 +105,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
     public async Task Who_is_no_member_any_more_is_dialled_no_more()
     {
         var (ann, bob) = (Start(), Start());
-        _members.Add(bob.Life);
+        _members.Add(bob.Incarnation);
         await bob.Transport.Shutdown();
         var dialled = ann.Transport.Associate(bob.Address);
         await TestCluster.UntilAsync("ann tries again", () => _suspects.Count > 1);
@@ -122,7 +122,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
         // Deriving a key is slow on purpose, and the node gives a caller only three seconds from when it connects.
         var certificate = secret is null ? null : new ClusterSecret([secret]).Certificate;
         var ann = Start();
-        _members.Add(ann.Life);
+        _members.Add(ann.Incarnation);
         using var caller = new TcpClient(ann.Address.Host, ann.Address.Port!.Value);
         var tls = new SslStream(caller.GetStream(), false, (_, _, _, _) => true);
         using var connection = new Connection(tls, 100);
@@ -174,7 +174,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
     {
         public Address Address => System.Provider.DefaultAddress;
 
-        public Life Life => new() { Id = Address.Port!.Value, Name = "any", Address = $"{Address}", Uid = 0, State = LifeState.In };
+        public Incarnation Incarnation => new() { Id = Address.Port!.Value, Name = "any", Address = $"{Address}", Uid = 0, State = IncarnationState.Up };
 
         public LinkTransport Transport => Ways.Transport!;
 

@@ -27,8 +27,8 @@ public sealed class ClusterSecretTests
     [Fact]
     public void A_mark_is_the_same_for_the_same_secret_alone()
     {
-        Assert.Equal([Of("old").Marks[0], Of("new").Marks[0]], Of("old,new").Marks.ToArray());
-        Assert.NotEqual(Of("old").Marks[0], Of("new").Marks[0]);
+        Assert.Equal([Of("old").Fingerprints[0], Of("new").Fingerprints[0]], Of("old,new").Fingerprints.ToArray());
+        Assert.NotEqual(Of("old").Fingerprints[0], Of("new").Fingerprints[0]);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
 {
     private const string Mark = "mark";
 
-    private readonly List<(Life Life, MembershipTable Place)> _open = [];
+    private readonly List<(Incarnation Incarnation, MembershipTable Table)> _open = [];
     private long _last;
 
     /// <summary>Empty, of this test alone.</summary>
@@ -22,22 +22,22 @@ public abstract class MembershipTableTests : IAsyncLifetime
 
     public virtual async Task DisposeAsync()
     {
-        foreach (var (_, place) in _open) await place.DisposeAsync();
+        foreach (var (_, table) in _open) await table.DisposeAsync();
     }
 
     [Fact]
     public async Task Twelve_that_start_at_once_on_an_empty_store_make_its_tables_and_one_cluster()
     {
         await Task.WhenAll(Enumerable.Range(0, 12).Select(_ => PrepareAsync()));
-        var lives = await Task.WhenAll(Enumerable.Range(0, 12).Select(i => RegisterAsync($"node{i}")));
+        var incarnations = await Task.WhenAll(Enumerable.Range(0, 12).Select(i => RegisterAsync($"node{i}")));
 
-        var founded = await Task.WhenAll(lives.Select((l, i) => UntilAnsweredAsync(() => l.Place.FoundAsync($"cluster{i}", "", Mark))));
+        var founded = await Task.WhenAll(incarnations.Select((row, i) => UntilAnsweredAsync(() => row.Table.BootstrapAsync($"cluster{i}", "", Mark))));
 
         Assert.Single(founded, yes => yes);
         var founder = Array.IndexOf(founded, true);
-        var rows = await lives[0].Place.BeatAsync();
+        var rows = await incarnations[0].Table.HeartbeatAsync();
         Assert.Equal($"cluster{founder}", rows.Cluster);
-        Assert.Equal($"node{founder}", Assert.Single(rows.Lives, l => l.State == LifeState.Founding).Name);
+        Assert.Equal($"node{founder}", Assert.Single(rows.Incarnations, row => row.State == IncarnationState.Bootstrapping).Name);
     }
 
     [Fact]
@@ -46,12 +46,12 @@ public abstract class MembershipTableTests : IAsyncLifetime
         await PrepareAsync();
         var (ann, bob) = (await RegisterAsync("ann"), await RegisterAsync("bob"));
 
-        var before = (await bob.Place.BeatAsync()).Find(ann.Life.Id)!;
-        await ann.Place.BeatAsync();
-        var after = (await bob.Place.BeatAsync()).Find(ann.Life.Id)!;
+        var before = (await bob.Table.HeartbeatAsync()).Find(ann.Incarnation.Id)!;
+        await ann.Table.HeartbeatAsync();
+        var after = (await bob.Table.HeartbeatAsync()).Find(ann.Incarnation.Id)!;
 
-        Assert.Equal(ann.Life with { Pulse = before.Pulse }, before);
-        Assert.NotEqual(before.Pulse, after.Pulse);
+        Assert.Equal(ann.Incarnation with { Heartbeat = before.Heartbeat }, before);
+        Assert.NotEqual(before.Heartbeat, after.Heartbeat);
     }
 
     [Fact]
@@ -59,8 +59,8 @@ public abstract class MembershipTableTests : IAsyncLifetime
     {
         await PrepareAsync();
         var ann = await RegisterAsync("ann");
-        await ann.Place.RegisterAsync(ann.Life);
-        Assert.Single((await ann.Place.BeatAsync()).Lives);
+        await ann.Table.RegisterAsync(ann.Incarnation);
+        Assert.Single((await ann.Table.HeartbeatAsync()).Incarnations);
     }
 
     [Fact]
@@ -68,9 +68,9 @@ public abstract class MembershipTableTests : IAsyncLifetime
     {
         var (ann, bob, _) = await ThreeAsync();
 
-        Assert.Equal(["ann", "bob", "carl"], (await bob.Place.BeatAsync()).In.Select(l => l.Name));
-        Assert.True(await bob.Place.EnterAsync("c1", Mark)); // Asked again, since the first answer may have been lost.
-        Assert.False(await ann.Place.FoundAsync("c2", "", Mark));
+        Assert.Equal(["ann", "bob", "carl"], (await bob.Table.HeartbeatAsync()).Members.Select(row => row.Name));
+        Assert.True(await bob.Table.EnterAsync("c1", Mark)); // Asked again, since the first answer may have been lost.
+        Assert.False(await ann.Table.BootstrapAsync("c2", "", Mark));
     }
 
     [Fact]
@@ -78,10 +78,10 @@ public abstract class MembershipTableTests : IAsyncLifetime
     {
         await PrepareAsync();
         var (ann, bob) = (await RegisterAsync("ann"), await RegisterAsync("bob"));
-        await ann.Place.FoundAsync("c1", "", Mark);
+        await ann.Table.BootstrapAsync("c1", "", Mark);
 
-        Assert.False(await bob.Place.EnterAsync("c0", Mark));
-        Assert.Equal(LifeState.Starting, (await bob.Place.BeatAsync()).Find(bob.Life.Id)!.State);
+        Assert.False(await bob.Table.EnterAsync("c0", Mark));
+        Assert.Equal(IncarnationState.Starting, (await bob.Table.HeartbeatAsync()).Find(bob.Incarnation.Id)!.State);
     }
 
     [Fact]
@@ -90,8 +90,8 @@ public abstract class MembershipTableTests : IAsyncLifetime
         var (ann, bob, _) = await ThreeAsync();
         await LocksCountAsync();
 
-        Assert.False(await ann.Place.DeclareOutAsync(await SeenAsync(ann, bob), OutReason.Dead));
-        Assert.Equal(LifeState.In, (await SeenAsync(ann, bob)).State);
+        Assert.False(await ann.Table.DownAsync(await SeenAsync(ann, bob), DownReason.Crashed));
+        Assert.Equal(IncarnationState.Up, (await SeenAsync(ann, bob)).State);
     }
 
     [Fact]
@@ -99,16 +99,16 @@ public abstract class MembershipTableTests : IAsyncLifetime
     {
         var (ann, bob, carl) = await ThreeAsync();
         await LocksCountAsync();
-        await KillAsync(bob.Place);
+        await KillAsync(bob.Table);
         var dead = await SeenAsync(ann, bob);
 
         bool[] said;
         var since = Stopwatch.StartNew();
-        do said = await Task.WhenAll(new[] { ann, carl }.Select(l => UntilAnsweredAsync(() => l.Place.DeclareOutAsync(dead, OutReason.Dead)))); // The server takes a moment to see that the session is gone.
+        do said = await Task.WhenAll(new[] { ann, carl }.Select(row => UntilAnsweredAsync(() => row.Table.DownAsync(dead, DownReason.Crashed)))); // The server takes a moment to see that the session is gone.
         while (!said.Contains(true) && since.Elapsed < TimeSpan.FromSeconds(10));
 
         Assert.Single(said, yes => yes);
-        Assert.StartsWith("its process has ended, says ", (await SeenAsync(ann, bob)).Why, StringComparison.Ordinal);
+        Assert.StartsWith("its process has ended, says ", (await SeenAsync(ann, bob)).DownReason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -116,15 +116,15 @@ public abstract class MembershipTableTests : IAsyncLifetime
     {
         var (ann, bob, carl) = await ThreeAsync();
         await LocksCountAsync();
-        Assert.True(await ann.Place.DeclareOutAsync(await SeenAsync(ann, bob), OutReason.CutOff));
+        Assert.True(await ann.Table.DownAsync(await SeenAsync(ann, bob), DownReason.Partitioned));
 
-        Assert.False(await bob.Place.DeclareOutAsync(await SeenAsync(ann, ann), OutReason.CutOff));
-        Assert.False(await bob.Place.DeclareOutAsync(await SeenAsync(ann, carl), OutReason.Silent));
-        await KillAsync(carl.Place);
-        Assert.False(await bob.Place.DeclareOutAsync(await SeenAsync(ann, carl), OutReason.Dead));
-        Assert.False(await bob.Place.EnterAsync("c1", Mark));
-        await ann.Place.LeaveAsync("it left");
-        Assert.False(await bob.Place.FoundAsync("c2", "", Mark));
+        Assert.False(await bob.Table.DownAsync(await SeenAsync(ann, ann), DownReason.Partitioned));
+        Assert.False(await bob.Table.DownAsync(await SeenAsync(ann, carl), DownReason.Silent));
+        await KillAsync(carl.Table);
+        Assert.False(await bob.Table.DownAsync(await SeenAsync(ann, carl), DownReason.Crashed));
+        Assert.False(await bob.Table.EnterAsync("c1", Mark));
+        await ann.Table.LeaveAsync("it left");
+        Assert.False(await bob.Table.BootstrapAsync("c2", "", Mark));
     }
 
     [Fact]
@@ -134,11 +134,11 @@ public abstract class MembershipTableTests : IAsyncLifetime
         var (rowOfAnn, rowOfBob, rowOfCarl) = (await SeenAsync(ann, ann), await SeenAsync(ann, bob), await SeenAsync(ann, carl));
 
         await Task.WhenAll(
-            UntilAnsweredAsync(() => ann.Place.CutOffAsync([rowOfBob, rowOfCarl])),
-            UntilAnsweredAsync(() => bob.Place.CutOffAsync([rowOfAnn])),
-            UntilAnsweredAsync(() => carl.Place.CutOffAsync([rowOfAnn])));
+            UntilAnsweredAsync(() => ann.Table.DownPartitionedAsync([rowOfBob, rowOfCarl])),
+            UntilAnsweredAsync(() => bob.Table.DownPartitionedAsync([rowOfAnn])),
+            UntilAnsweredAsync(() => carl.Table.DownPartitionedAsync([rowOfAnn])));
 
-        var stays = (await ann.Place.BeatAsync()).In.Select(l => l.Name).Order().ToArray();
+        var stays = (await ann.Table.HeartbeatAsync()).Members.Select(row => row.Name).Order().ToArray();
         Assert.Contains(string.Join(" ", stays), (string[])["ann", "bob carl"]);
     }
 
@@ -149,11 +149,11 @@ public abstract class MembershipTableTests : IAsyncLifetime
         var (rowOfAnn, rowOfBob) = (await SeenAsync(ann, ann), await SeenAsync(ann, bob));
 
         var said = await Task.WhenAll(
-            UntilAnsweredAsync(() => ann.Place.DeclareOutAsync(rowOfBob, OutReason.CutOff)),
-            UntilAnsweredAsync(() => bob.Place.DeclareOutAsync(rowOfAnn, OutReason.CutOff)));
+            UntilAnsweredAsync(() => ann.Table.DownAsync(rowOfBob, DownReason.Partitioned)),
+            UntilAnsweredAsync(() => bob.Table.DownAsync(rowOfAnn, DownReason.Partitioned)));
 
         Assert.Single(said, yes => yes);
-        Assert.Equal(2, (await ann.Place.BeatAsync()).In.Count());
+        Assert.Equal(2, (await ann.Table.HeartbeatAsync()).Members.Count());
     }
 
     [Fact]
@@ -161,7 +161,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
     {
         var (ann, _, _) = await ThreeAsync();
         var dora = await RegisterAsync("dora");
-        Assert.False(await dora.Place.DeclareOutAsync(await SeenAsync(dora, ann), OutReason.CutOff));
+        Assert.False(await dora.Table.DownAsync(await SeenAsync(dora, ann), DownReason.Partitioned));
     }
 
     [Fact]
@@ -169,28 +169,28 @@ public abstract class MembershipTableTests : IAsyncLifetime
     {
         await PrepareAsync();
         var (ann, bob) = (await RegisterAsync("ann"), await RegisterAsync("bob"));
-        await ann.Place.FoundAsync("c1", "", Mark);
+        await ann.Table.BootstrapAsync("c1", "", Mark);
         var founding = await SeenAsync(bob, ann);
-        await ann.Place.EnterAsync("c1", Mark);
+        await ann.Table.EnterAsync("c1", Mark);
 
-        Assert.False(await bob.Place.DeclareOutAsync(founding, OutReason.Silent)); // It was founding for too long, and then it was in.
+        Assert.False(await bob.Table.DownAsync(founding, DownReason.Silent)); // It was founding for too long, and then it was in.
     }
 
     [Fact]
     public async Task Who_leaves_is_out_at_once()
     {
         var (ann, bob, _) = await ThreeAsync();
-        await bob.Place.LeaveAsync("it left in good order");
-        await bob.Place.DisposeAsync();
+        await bob.Table.LeaveAsync("it left in good order");
+        await bob.Table.DisposeAsync();
 
         var left = await SeenAsync(ann, bob);
-        Assert.Equal((LifeState.Out, "it left in good order"), (left.State, left.Why));
+        Assert.Equal((IncarnationState.Down, "it left in good order"), (left.State, left.DownReason));
     }
 
     private protected abstract MembershipTable NewPlace();
 
     /// <summary>What is left of a process that was killed.</summary>
-    private protected virtual Task KillAsync(MembershipTable place) => place.DisposeAsync().AsTask();
+    private protected virtual Task KillAsync(MembershipTable table) => table.DisposeAsync().AsTask();
 
     /// <summary>Waits until a lock that can be taken proves a death.</summary>
     private protected virtual Task LocksCountAsync() => Task.CompletedTask;
@@ -198,30 +198,30 @@ public abstract class MembershipTableTests : IAsyncLifetime
     private protected Task PrepareAsync() =>
         ClusterSchema.PrepareAsync(Store, FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
 
-    private protected async Task<(Life Life, MembershipTable Place)> RegisterAsync(string name)
+    private protected async Task<(Incarnation Incarnation, MembershipTable Table)> RegisterAsync(string name)
     {
-        var life = new Life { Id = Interlocked.Increment(ref _last) + (Environment.TickCount64 << 20), Name = name, Address = $"akka.ssl.tcp://collab@{name}:8091", Uid = -7, Url = "http://a", Roles = "media,chat", Zone = "z1", Capacity = 1.5 };
-        var place = NewPlace();
-        lock (_open) _open.Add((life, place));
+        var incarnation = new Incarnation { Id = Interlocked.Increment(ref _last) + (Environment.TickCount64 << 20), Name = name, Address = $"akka.ssl.tcp://collab@{name}:8091", Uid = -7, Url = "http://a", Roles = "media,chat", Zone = "z1", Capacity = 1.5 };
+        var table = NewPlace();
+        lock (_open) _open.Add((incarnation, table));
         await UntilAnsweredAsync(async () =>
         {
-            await place.RegisterAsync(life);
+            await table.RegisterAsync(incarnation);
             return true;
         });
-        return (life, place);
+        return (incarnation, table);
     }
 
     /// <summary>ann, who founded, bob and carl: all in.</summary>
-    private protected async Task<((Life Life, MembershipTable Place) Ann, (Life Life, MembershipTable Place) Bob, (Life Life, MembershipTable Place) Carl)> ThreeAsync()
+    private protected async Task<((Incarnation Incarnation, MembershipTable Table) Ann, (Incarnation Incarnation, MembershipTable Table) Bob, (Incarnation Incarnation, MembershipTable Table) Carl)> ThreeAsync()
     {
         await PrepareAsync();
         var all = (Ann: await RegisterAsync("ann"), Bob: await RegisterAsync("bob"), Carl: await RegisterAsync("carl"));
-        Assert.True(await all.Ann.Place.FoundAsync("c1", "", Mark));
-        foreach (var place in new[] { all.Ann.Place, all.Bob.Place, all.Carl.Place }) Assert.True(await place.EnterAsync("c1", Mark));
+        Assert.True(await all.Ann.Table.BootstrapAsync("c1", "", Mark));
+        foreach (var table in new[] { all.Ann.Table, all.Bob.Table, all.Carl.Table }) Assert.True(await table.EnterAsync("c1", Mark));
         return all;
     }
 
-    private protected static async Task<Life> SeenAsync((Life Life, MembershipTable Place) by, (Life Life, MembershipTable Place) whom) => (await by.Place.BeatAsync()).Find(whom.Life.Id)!;
+    private protected static async Task<Incarnation> SeenAsync((Incarnation Incarnation, MembershipTable Table) by, (Incarnation Incarnation, MembershipTable Table) whom) => (await by.Table.HeartbeatAsync()).Find(whom.Incarnation.Id)!;
 
     /// <summary>As the loop of a node does, which looks again when the store was busy.</summary>
     private protected static async Task<T> UntilAnsweredAsync<T>(Func<Task<T>> call)

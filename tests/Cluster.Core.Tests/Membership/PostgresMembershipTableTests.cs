@@ -9,7 +9,7 @@ namespace ActorCluster.Tests.Membership;
 [Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresMembershipTableTests(PostgresServer server) : MembershipTableTests, IClassFixture<PostgresServer>
 {
-    private static readonly NodeTimes s_times = NodeTimes.Default with { LocksBackWithin = TimeSpan.FromSeconds(0.5) };
+    private static readonly NodeTimes s_times = NodeTimes.Default with { LocksRetakenWithin = TimeSpan.FromSeconds(0.5) };
 
     private readonly string _schema = PostgresServer.NewSchema();
 
@@ -22,17 +22,17 @@ public sealed class PostgresMembershipTableTests(PostgresServer server) : Member
         await LocksCountAsync();
         var row = await SeenAsync(ann, bob);
         server.Stop();
-        await KillAsync(carl.Place);
-        await Assert.ThrowsAsync<StoreUnavailableException>(ann.Place.BeatAsync);
+        await KillAsync(carl.Table);
+        await Assert.ThrowsAsync<StoreUnavailableException>(ann.Table.HeartbeatAsync);
         server.Start();
 
         var back = Stopwatch.StartNew();
-        Assert.False(await UntilAnsweredAsync(() => ann.Place.DeclareOutAsync(row, OutReason.Dead))); // Bob's lock is free: he has not been there yet.
-        await UntilAnsweredAsync(bob.Place.BeatAsync);
-        while (!await ann.Place.DeclareOutAsync(await SeenAsync(ann, carl), OutReason.Dead)) Assert.True(back.Elapsed < TimeSpan.FromSeconds(5), "Carl's death is not proved.");
+        Assert.False(await UntilAnsweredAsync(() => ann.Table.DownAsync(row, DownReason.Crashed))); // Bob's lock is free: he has not been there yet.
+        await UntilAnsweredAsync(bob.Table.HeartbeatAsync);
+        while (!await ann.Table.DownAsync(await SeenAsync(ann, carl), DownReason.Crashed)) Assert.True(back.Elapsed < TimeSpan.FromSeconds(5), "Carl's death is not proved.");
 
-        Assert.True(back.Elapsed >= s_times.LocksBackWithin);
-        Assert.False(await ann.Place.DeclareOutAsync(await SeenAsync(ann, bob), OutReason.Dead));
+        Assert.True(back.Elapsed >= s_times.LocksRetakenWithin);
+        Assert.False(await ann.Table.DownAsync(await SeenAsync(ann, bob), DownReason.Crashed));
     }
 
     [Fact]
@@ -42,19 +42,19 @@ public sealed class PostgresMembershipTableTests(PostgresServer server) : Member
         await using var frozen = await Store.OpenAsync(SessionKind.Prompt);
         await using var transaction = await frozen.BeginAsync();
         await frozen.RunAsync(
-            $"SELECT 1 FROM {Store.Table("ac_cluster")} FOR UPDATE; UPDATE {Store.Table("ac_life")} SET state = 'Out' WHERE id = {ann.Life.Id}");
+            $"SELECT 1 FROM {Store.Table("ac_cluster")} FOR UPDATE; UPDATE {Store.Table("ac_life")} SET state = 'Out' WHERE id = {ann.Incarnation.Id}");
         var since = Stopwatch.StartNew();
 
         var row = await SeenAsync(bob, carl); // Pulses go on.
         Assert.True(since.Elapsed < TimeSpan.FromSeconds(1));
-        Assert.True(await UntilAnsweredAsync(() => bob.Place.DeclareOutAsync(row, OutReason.CutOff)));
+        Assert.True(await UntilAnsweredAsync(() => bob.Table.DownAsync(row, DownReason.Partitioned)));
 
         Assert.True(since.Elapsed < TimeSpan.FromSeconds(3), $"It took {since.Elapsed}.");
         await Assert.ThrowsAnyAsync<NpgsqlException>(() => transaction.CommitAsync());
-        Assert.Equal(LifeState.In, (await SeenAsync(bob, ann)).State);
+        Assert.Equal(IncarnationState.Up, (await SeenAsync(bob, ann)).State);
     }
 
     private protected override MembershipTable NewPlace() => new PostgresMembershipTable(Store, s_times);
 
-    private protected override Task LocksCountAsync() => Task.Delay(s_times.LocksBackWithin);
+    private protected override Task LocksCountAsync() => Task.Delay(s_times.LocksRetakenWithin);
 }

@@ -2,30 +2,30 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Tests.Membership;
 
-/// <summary>Rows of the store, written as <c>"ann:in bob:in carl:starting"</c>, the oldest first.</summary>
+/// <summary>Rows of the store, written as <c>"ann:up bob:up carl:starting"</c>, the oldest first.</summary>
 internal static class Rows
 {
-    public static Roster Of(string lives, long pulse = 0) => new("c1", "", "mark", [.. lives.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select((life, i) => Life(life, i + 1, pulse))]);
+    public static MembershipSnapshot Of(string incarnations, long heartbeat = 0) => new("c1", "", "mark", [.. incarnations.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select((life, i) => IncarnationOf(life, i + 1, heartbeat))]);
 
-    public static Life Find(this Roster roster, string name) => roster.Lives.Single(l => l.Name == name);
+    public static Incarnation Find(this MembershipSnapshot snapshot, string name) => snapshot.Incarnations.Single(row => row.Name == name);
 
     /// <summary>The same rows with new pulses for those that are named.</summary>
-    public static Roster Pulsing(this Roster roster, long pulse, Func<Life, bool> isAlive) =>
-        roster with { Lives = [.. roster.Lives.Select(l => isAlive(l) ? l with { Pulse = pulse } : l)] };
+    public static MembershipSnapshot WithHeartbeat(this MembershipSnapshot snapshot, long heartbeat, Func<Incarnation, bool> isAlive) =>
+        snapshot with { Incarnations = [.. snapshot.Incarnations.Select(row => isAlive(row) ? row with { Heartbeat = heartbeat } : row)] };
 
-    private static Life Life(string text, int place, long pulse)
+    private static Incarnation IncarnationOf(string text, int place, long heartbeat)
     {
-        var (name, state) = text.Split(':') is [var n, var s] ? (n, Enum.Parse<LifeState>(s, ignoreCase: true)) : (text, LifeState.In);
-        return new Life
+        var (name, state) = text.Split(':') is [var n, var s] ? (n, Enum.Parse<IncarnationState>(s, ignoreCase: true)) : (text, IncarnationState.Up);
+        return new Incarnation
         {
             Id = place,
             Name = name,
             Address = $"akka.ssl.tcp://collab@{name}:8091",
             Uid = place,
             State = state,
-            Place = state == LifeState.Starting ? 0 : place,
-            Cluster = state == LifeState.Starting ? "" : "c1",
-            Pulse = pulse,
+            Ordinal = state == IncarnationState.Starting ? 0 : place,
+            Cluster = state == IncarnationState.Starting ? "" : "c1",
+            Heartbeat = heartbeat,
         };
     }
 }

@@ -25,12 +25,12 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
         await PrepareAsync();
         for (var i = 0; i < 105; i++)
         {
-            var life = await RegisterAsync($"node{i}");
-            await life.Place.LeaveAsync("it left");
-            await life.Place.DisposeAsync();
+            var incarnation = await RegisterAsync($"node{i}");
+            await incarnation.Table.LeaveAsync("it left");
+            await incarnation.Table.DisposeAsync();
         }
         var last = await RegisterAsync("last");
-        Assert.Equal(101, (await last.Place.BeatAsync()).Lives.Length);
+        Assert.Equal(101, (await last.Table.HeartbeatAsync()).Incarnations.Length);
     }
 
     [Fact]
@@ -43,13 +43,13 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
         await using (await frozen.BeginTransactionAsync())
         {
             var row = await SeenAsync(ann, bob);
-            await bob.Place.BeatAsync();
-            Assert.NotEqual(row.Pulse, (await SeenAsync(ann, bob)).Pulse);
+            await bob.Table.HeartbeatAsync();
+            Assert.NotEqual(row.Heartbeat, (await SeenAsync(ann, bob)).Heartbeat);
             var since = Stopwatch.StartNew();
-            await Assert.ThrowsAsync<StoreUnavailableException>(() => ann.Place.DeclareOutAsync(row, OutReason.CutOff));
-            Assert.True(since.Elapsed < LifeWatch.GapMax, $"It took {since.Elapsed}, in which this node did not pulse.");
+            await Assert.ThrowsAsync<StoreUnavailableException>(() => ann.Table.DownAsync(row, DownReason.Partitioned));
+            Assert.True(since.Elapsed < PeerMonitor.GapMax, $"It took {since.Elapsed}, in which this node did not pulse.");
         }
-        Assert.True(await ann.Place.DeclareOutAsync(await SeenAsync(ann, bob), OutReason.CutOff));
+        Assert.True(await ann.Table.DownAsync(await SeenAsync(ann, bob), DownReason.Partitioned));
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
             var before = Volatile.Read(ref written[0]) + 2;
             await TestCluster.UntilAsync("the writers are busy", () => Volatile.Read(ref written[0]), count => count >= before);
             before = Volatile.Read(ref written[0]);
-            await ann.Place.CutOffAsync([]);
+            await ann.Table.DownPartitionedAsync([]);
             overtaken.Add(Volatile.Read(ref written[0]) - before);
         }
         await enough.CancelAsync();
@@ -95,10 +95,10 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
 
     private protected override MembershipTable NewPlace() => new SqliteMembershipTable(Store);
 
-    private protected override async Task KillAsync(MembershipTable place)
+    private protected override async Task KillAsync(MembershipTable table)
     {
         var before = Directory.GetFiles(SqliteMembershipTable.FolderOf(Store));
-        await place.DisposeAsync();
+        await table.DisposeAsync();
         foreach (var file in before.Where(f => !File.Exists(f))) await File.WriteAllBytesAsync(file, new byte[8]); // Nobody cleans up after it.
     }
 }

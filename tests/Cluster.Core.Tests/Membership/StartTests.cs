@@ -22,19 +22,19 @@ public sealed class StartTests(ITestOutputHelper output)
     [InlineData("it was silent for too long", false)]
     public async Task A_founder_that_ends_or_freezes_before_it_is_in_is_replaced(string why, bool ends)
     {
-        await using var net = new TestNet(output) { Times = times => times with { DoubtAfter = TimeSpan.FromSeconds(0.5), SilentAfter = TimeSpan.FromSeconds(3) } };
+        await using var net = new TestNet(output) { Times = times => times with { CrashCheckAfter = TimeSpan.FromSeconds(0.5), SilentAfter = TimeSpan.FromSeconds(3) } };
         var ann = net.Start("ann");
         await ann.ServesWithAsync(); // It has made the tables.
         await ann.StopAsync();
         var place = new SqliteMembershipTable(new StoreAddress(false, $"Data Source={net.Store}", ""));
-        await place.RegisterAsync(new Life { Id = 7, Name = "founder", Address = $"akka.trttl.ssl.tcp://collab@127.0.0.1:{TestPorts.Next()}", Uid = 7 });
-        Assert.True(await place.FoundAsync("c0", "", ""));
+        await place.RegisterAsync(new Incarnation { Id = 7, Name = "founder", Address = $"akka.trttl.ssl.tcp://collab@127.0.0.1:{TestPorts.Next()}", Uid = 7 });
+        Assert.True(await place.BootstrapAsync("c0", "", ""));
         if (ends) await place.DisposeAsync();
 
         TestNode[] nodes = [net.Start("bob"), net.Start("carl")];
         await TestNet.ServeAsync(nodes);
 
-        Assert.StartsWith(why, nodes[0].Node.Life!.Roster.Find(7)!.Why, StringComparison.Ordinal);
+        Assert.StartsWith(why, nodes[0].Node.Membership!.Snapshot.Find(7)!.DownReason, StringComparison.Ordinal);
         await place.DisposeAsync();
     }
 

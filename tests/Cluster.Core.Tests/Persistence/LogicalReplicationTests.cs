@@ -79,7 +79,7 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
         await using var net = new TestNet(output)
         {
             With = akka => akka.AddHocon($"{JournalSetup.Journal}.replay-filter.mode = warn", HoconAddMode.Prepend),
-            Times = times => times with { ExaminedEvery = TimeSpan.FromMilliseconds(100) },
+            Times = times => times with { DiagnosticsInterval = TimeSpan.FromMilliseconds(100) },
         };
         net.Start("ann", $"{server.ConnectionString};Search Path={_schema}");
         await net.NotedAsync("does not have a replica identity");

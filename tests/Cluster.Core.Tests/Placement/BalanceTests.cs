@@ -29,7 +29,7 @@ public sealed class BalanceTests
             lives.Add(new MediaNode(lives.Count + 1, name, "", 1, true, state, default));
             var loads = parts[0].Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(l => double.Parse(l.TrimEnd('='), System.Globalization.CultureInfo.InvariantCulture));
             if (lives.Count == 1) staying.UnionWith(parts[0].Split(' ', StringSplitOptions.RemoveEmptyEntries).Select((load, i) => load.EndsWith('=') ? $"a{i}" : ""));
-            rooms.AddRange(loads.Select((load, i) => new MediaRoom { Conference = $"{name}{i}", Node = name, Life = lives.Count, People = 1, Reserved = load * MediaUse.UnitsPerCapacity }));
+            rooms.AddRange(loads.Select((load, i) => new MediaRoom { Conference = $"{name}{i}", Node = name, IncarnationId = lives.Count, People = 1, Reserved = load * MediaUse.UnitsPerCapacity }));
         }
         Assert.Equal(leaving, string.Join(' ', Balance.Leaving(1, new PlacementView([.. lives], rooms, ZoneLinks.Unlimited, default), WeightedParticipants.Instance, staying)));
     }
@@ -49,10 +49,10 @@ public sealed class BalanceTests
     public void None_leaves_for_a_node_behind_a_link_that_cannot_carry_it() =>
         Assert.Equal("", Leaving([Node(1), Node(2) with { Zone = "paris" }], Room("first", 1, 600, 10), Room("second", 1, 600, 10)));
 
-    private static MediaNode Node(long life) => new(life, $"node{life}", "berlin", 1, true, MediaServerState.Serves, default);
+    private static MediaNode Node(long incarnationId) => new(incarnationId, $"node{incarnationId}", "berlin", 1, true, MediaServerState.Serves, default);
 
-    private static MediaRoom Room(string name, long life, double units, int people) =>
-        new() { Conference = name, Node = $"node{life}", Life = life, People = people, MostPeople = people, Reserved = units, Zones = PeopleByZone.In("berlin") };
+    private static MediaRoom Room(string name, long incarnationId, double units, int people) =>
+        new() { Conference = name, Node = $"node{incarnationId}", IncarnationId = incarnationId, People = people, MostPeople = people, Reserved = units, Zones = PeopleByZone.In("berlin") };
 
     private static string Leaving(MediaNode[] nodes, params MediaRoom[] rooms) =>
         string.Join(' ', Balance.Leaving(1, new PlacementView([.. nodes], rooms, ZoneLinks.Parse("berlin/paris=10")!, default), WeightedParticipants.Instance));

@@ -5,7 +5,7 @@ namespace ActorCluster.Tests.Placement;
 public sealed class MediaRoomTests
 {
     private static readonly DateTimeOffset s_now = DateTimeOffset.UnixEpoch.AddDays(20_000);
-    private static readonly MediaRoom s_expected = new() { Conference = "c", Node = "a", Life = 1, People = 10, IsAnnounced = true, Reserved = MediaUse.Expected(10).Units };
+    private static readonly MediaRoom s_expected = new() { Conference = "c", Node = "a", IncarnationId = 1, People = 10, IsAnnounced = true, Reserved = MediaUse.Expected(10).Units };
 
     [Theory]
     [InlineData(0, 15, 0, 1.0)] // Nobody has come yet: all that is reserved counts.

@@ -70,7 +70,7 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         var nodes = await StartAsync("a", "b");
         var first = await nodes[0].PlaceAsync(new PlacementRequest("c", 20));
         var again = await nodes[1].PlaceAsync(new PlacementRequest("c", 3));
-        Assert.Equal((first.Node, first.Life, first.Reason), (again.Node, again.Life, again.Reason));
+        Assert.Equal((first.Node, first.IncarnationId, first.Reason), (again.Node, again.IncarnationId, again.Reason));
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         _store.Execute($"UPDATE {_store.Address.Table("ac_life")} SET state = 'Out' WHERE id = 1");
 
         var anew = await nodes[1].PlaceAsync(new PlacementRequest("c"));
-        Assert.Equal(("b", 2L, MediaUse.Expected(12).Units), (anew.Node, anew.Life, anew.Units));
+        Assert.Equal(("b", 2L, MediaUse.Expected(12).Units), (anew.Node, anew.IncarnationId, anew.Units));
     }
 
     [Fact]
@@ -139,9 +139,9 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         for (var week = 1; week <= 5; week++)
         {
             var placed = await nodes[0].PlaceAsync(new PlacementRequest($"all-hands-{week}"));
-            await nodes[0].ReportAsync(new MediaReport(placed.Life, MediaServerState.Serves, new Dictionary<string, MediaUse> { [$"all-hands-{week}"] = MediaUse.Expected(25) }));
-            await nodes[1].ReleaseAsync($"all-hands-{week}", placed.Life);
-            await nodes[1].ReleaseAsync($"all-hands-{week}", placed.Life); // Its first answer may have been lost.
+            await nodes[0].ReportAsync(new MediaReport(placed.IncarnationId, MediaServerState.Serves, new Dictionary<string, MediaUse> { [$"all-hands-{week}"] = MediaUse.Expected(25) }));
+            await nodes[1].ReleaseAsync($"all-hands-{week}", placed.IncarnationId);
+            await nodes[1].ReleaseAsync($"all-hands-{week}", placed.IncarnationId); // Its first answer may have been lost.
         }
         var next = await nodes[1].ExplainAsync(new PlacementRequest("all-hands-6"));
         Assert.Equal((25, 0.0), (next.People, next.Candidates.Sum(c => c.Load)));
@@ -154,7 +154,7 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         var nodes = await StartAsync("a", "b");
         var former = await nodes[0].PlaceAsync(new PlacementRequest("c", 4));
         var present = await nodes[0].MoveAsync("c");
-        await nodes[0].ReleaseAsync("c", former.Life);
+        await nodes[0].ReleaseAsync("c", former.IncarnationId);
         Assert.Equal(present.Node, (await nodes[0].PlaceAsync(new PlacementRequest("c", 4))).Node);
     }
 

@@ -87,7 +87,7 @@ public sealed class PlacerTests
             var figures = text[(name.Length + 1)..].Split('!')[0].Split('*').Select(f => double.Parse(f, CultureInfo.InvariantCulture)).ToArray();
             var capacity = figures.ElementAtOrDefault(1) is > 0 and var given ? given : 1;
             lives.Add(new MediaNode(lives.Count + 1, name, "", capacity, state != "starting", state switch { "drains" => MediaServerState.Drains, "none" => MediaServerState.None, _ => MediaServerState.Serves }, default));
-            if (figures[0] > 0) rooms.Add(new MediaRoom { Conference = $"on {name}", Node = name, Life = lives.Count, People = 1, IsAnnounced = true, Reserved = figures[0] * capacity * MediaUse.UnitsPerCapacity });
+            if (figures[0] > 0) rooms.Add(new MediaRoom { Conference = $"on {name}", Node = name, IncarnationId = lives.Count, People = 1, IsAnnounced = true, Reserved = figures[0] * capacity * MediaUse.UnitsPerCapacity });
         }
         return new PlacementView([.. lives], rooms, ZoneLinks.Unlimited, default);
     }

@@ -41,7 +41,7 @@ public sealed class TypicalSizeTests
     {
         var parts = room.Split(':');
         var (announced, came, opened) = (int.Parse(parts[1]), int.Parse(parts[2]), s_nothing.Now.AddMinutes(-int.Parse(parts[3])));
-        var placed = new MediaRoom { Conference = parts[0], Node = "a", Life = 1, People = announced, Reserved = 1, IsAnnounced = announced > 0 }.Seen(MediaUse.Expected(came), opened);
+        var placed = new MediaRoom { Conference = parts[0], Node = "a", IncarnationId = 1, People = announced, Reserved = 1, IsAnnounced = announced > 0 }.Seen(MediaUse.Expected(came), opened);
         var old = Learned([.. Enumerable.Repeat(8, 1_000)]);
         Assert.Equal(people, TypicalSize.Expect("townhall", TypicalSize.Unknown, old, s_nothing with { Rooms = [placed] }).People);
     }

@@ -12,16 +12,16 @@ public sealed class ClusterHostTests(ITestOutputHelper output)
         await using var net = new TestNet(output);
         var nodes = await net.StartInOrderAsync("ann", "bob");
         var (ann, bob) = (nodes[0], nodes[1]);
-        var place = ann.Node.Life!.Place;
-        var first = bob.Node.Life!.Self;
+        var table = ann.Node.Membership!.Table;
+        var first = bob.Node.Membership!.Self;
 
-        Assert.True(await place.DeclareOutAsync((await place.BeatAsync()).Find(first.Id)!, OutReason.CutOff));
+        Assert.True(await table.DownAsync((await table.HeartbeatAsync()).Find(first.Id)!, DownReason.Partitioned));
         net.Note("declared out");
         await TestNet.UntilAsync("bob lives again", () => bob.Lives == 2, TimeSpan.FromSeconds(5));
         await bob.ServesWithAsync(ann);
         net.Note("back");
 
-        Assert.Equal(first.Address, bob.Node.Life!.Self.Address);
+        Assert.Equal(first.Address, bob.Node.Membership!.Self.Address);
         Assert.Equal(0, await bob.StopAsync());
     }
 }

@@ -32,5 +32,5 @@ public sealed class DutyOptionsTests
     [InlineData("http://cam2.local", false)]
     [InlineData("https://cam2.example.com", true)]
     public void A_node_without_LAN_announces_no_such_address(string url, bool isAnnounced) => Assert.Equal(
-        isAnnounced ? url : "", new Life { Id = 1, Name = "a", Address = "", Uid = 1 }.With(new ClusterOptions { Node = { Clients = url, DisableLan = true } }.ForRuntime(), []).Url);
+        isAnnounced ? url : "", new Incarnation { Id = 1, Name = "a", Address = "", Uid = 1 }.With(new ClusterOptions { Node = { Clients = url, DisableLan = true } }.ForRuntime(), []).Url);
 }

@@ -26,13 +26,13 @@ public sealed class HandshakeTests(ITestOutputHelper output)
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
 
-        ann.System.ActorSelection($"{ann.Node.Life!.Self.Address[..(ann.Node.Life.Self.Address.LastIndexOf(':') + 1)]}{((IPEndPoint)listener.LocalEndpoint).Port}/user/anybody").Tell("hello", ActorRefs.NoSender);
+        ann.System.ActorSelection($"{ann.Node.Membership!.Self.Address[..(ann.Node.Membership.Self.Address.LastIndexOf(':') + 1)]}{((IPEndPoint)listener.LocalEndpoint).Port}/user/anybody").Tell("hello", ActorRefs.NoSender);
         using (await listener.AcceptTcpClientAsync()) { } // As of a process that is killed while it is frozen.
 
         await net.NotedAsync("No link to");
         await net.JoinRoomsAsync(ann);
         await net.SayInRoomsAsync(ann);
         Assert.Equal(0, await ann.StopAsync());
-        Assert.True(ann.Node.Life.Ended.IsCompletedSuccessfully);
+        Assert.True(ann.Node.Membership.Ended.IsCompletedSuccessfully);
     }
 }

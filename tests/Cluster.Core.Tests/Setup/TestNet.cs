@@ -11,7 +11,7 @@ internal sealed class TestNet : TestCluster
     private readonly ConcurrentDictionary<string, long> _said = new(Enumerable.Range(0, 12).Select(i => KeyValuePair.Create($"room{i}", 0L)));
 
     public TestNet(ITestOutputHelper output)
-        : base(output) => Times = times => times with { LocksBackWithin = TimeSpan.FromSeconds(0.5) };
+        : base(output) => Times = times => times with { LocksRetakenWithin = TimeSpan.FromSeconds(0.5) };
 
     /// <summary>Makes rooms for <see cref="SayInRoomsAsync"/>, on every node.</summary>
     public async Task JoinRoomsAsync(TestNode through)

@@ -91,7 +91,7 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
         var ann = net.Start("ann", first.ConnectionString);
         await ann.ServesWithAsync();
         var wentBack = new TaskCompletionSource();
-        ann.Node.Life!.StoreWentBack += () => wentBack.TrySetResult();
+        ann.Node.Membership!.StoreLostCommits += () => wentBack.TrySetResult();
         var session = first.Execute("SELECT max(pid) FROM pg_locks WHERE locktype = 'advisory'");
         first.Execute($"SELECT pg_terminate_backend({session})");
         await TestCluster.UntilAsync("ann has a new session", () =>

@@ -162,7 +162,7 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         string? told = null;
         newcomer.Get<IChatHost>().UserErased += user => told = user;
         await SetStateAsync("Starting");
-        while (state.Roster.In.Count() > 1) await state.Life!.LookAsync();
+        while (state.Snapshot.Members.Count() > 1) await state.Membership!.RefreshAsync();
         await SetStateAsync("In");
 
         await new NodeCaches(state, state.System!).DropAsync("max", CancellationToken.None);

@@ -30,7 +30,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public IReadOnlyDictionary<string, string> FormerNames => cluster.FormerNames;
 
-    public HostState State => !Readiness.IsReady ? HostState.NotServing : cluster.IsStoreAway ? HostState.StoreAway : HostState.Serving;
+    public HostState State => !Readiness.IsReady ? HostState.NotServing : cluster.IsStoreAway ? HostState.StoreUnavailable : HostState.Serving;
 
     public ImmutableArray<ChatNode> Nodes => cluster.Nodes;
 

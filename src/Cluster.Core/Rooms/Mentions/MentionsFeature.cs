@@ -15,14 +15,14 @@ internal sealed class MentionsFeature(NodeState node, RoomJournal journal, Journ
 
     private long _tidiedAt = node.Clock.GetTimestamp();
 
-    private bool IsChosen => node.Roster.In.FirstOrDefault(member => member.Has(Resolves))?.Name == node.Name;
+    private bool IsChosen => node.Snapshot.Members.FirstOrDefault(member => member.Has(Resolves))?.Name == node.Name;
 
     public override void Configure(NodeContext context)
     {
         if (chat.Plan is not null) node.Capabilities.Add(Resolves);
     }
 
-    public override void Serve(NodeContext context, NodeLife life)
+    public override void Serve(NodeContext context, MembershipAgent membership)
     {
         if (chat.Plan is null) return;
         var writer = new MentionWriter(journal, work => store.EndingWith(context.System).WriteAsync(work));

@@ -33,30 +33,30 @@ public static class CutWalk
     {
         var times = NodeTimes.Default;
         var groupOf = groups.SelectMany(g => g.Split(' ').Select(name => (name, g))).ToDictionary();
-        var lives = groupOf.Keys.Order(StringComparer.Ordinal).Select((name, i) => new Life { Id = i, Name = name, Address = name, Uid = i, State = LifeState.In }).ToArray();
-        var judges = lives.Where(l => store.Contains(groupOf[l.Name])).ToDictionary(
-            l => l.Id, l => new Judge(l.Id, times, new DowningRules(resolver) { WitnessesSeen = _ => witness.Contains(groupOf[l.Name]) ? witnesses : 0 }));
+        var incarnations = groupOf.Keys.Order(StringComparer.Ordinal).Select((name, i) => new Incarnation { Id = i, Name = name, Address = name, Uid = i, State = IncarnationState.Up }).ToArray();
+        var judges = incarnations.Where(row => store.Contains(groupOf[row.Name])).ToDictionary(
+            row => row.Id, row => new DowningDecider(row.Id, times, new DowningRules(resolver) { WitnessesSeen = _ => witness.Contains(groupOf[row.Name]) ? witnesses : 0 }));
         var (decided, isRace) = (TimeSpan.Zero, false);
-        for (var now = TimeSpan.Zero; now < Longest && Serving().Any() && lives.Where(IsIn).DistinctBy(l => groupOf[l.Name]).Count() > 1; now += Step)
+        for (var now = TimeSpan.Zero; now < Longest && Serving().Any() && incarnations.Where(IsIn).DistinctBy(row => groupOf[row.Name]).Count() > 1; now += Step)
         {
-            foreach (var life in Serving()) lives[life.Id] = life with { Pulse = life.Pulse + 1 };
-            var roster = Roster.Empty with { Lives = [.. lives] };
-            var looks = Serving().Select(me => (me.Id, Verdicts: judges[me.Id].Look(
-                roster, l => now < times.UnheardAfter || !IsIn(l) || groupOf[l.Name] == groupOf[me.Name], static _ => false, now))).ToList();
-            isRace |= looks.Where(l => l.Verdicts.Any(v => v.Reasons.Contains(OutReason.CutOff))).DistinctBy(l => groupOf[lives[l.Id].Name]).Count() > 1;
+            foreach (var incarnation in Serving()) incarnations[incarnation.Id] = incarnation with { Heartbeat = incarnation.Heartbeat + 1 };
+            var snapshot = MembershipSnapshot.Empty with { Incarnations = [.. incarnations] };
+            var looks = Serving().Select(me => (me.Id, Verdicts: judges[me.Id].Decide(
+                snapshot, row => now < times.UnreachableAfter || !IsIn(row) || groupOf[row.Name] == groupOf[me.Name], static _ => false, now))).ToList();
+            isRace |= looks.Where(row => row.Verdicts.Any(v => v.Reasons.Contains(DownReason.Partitioned))).DistinctBy(row => groupOf[incarnations[row.Id].Name]).Count() > 1;
             // As in the store: who is out decides nothing, and no process has ended.
-            foreach (var (id, verdicts) in looks.Where(l => IsIn(lives[l.Id])))
+            foreach (var (id, verdicts) in looks.Where(row => IsIn(incarnations[row.Id])))
             {
-                foreach (var gone in judges[id].Stops is null ? verdicts.Where(v => v.Reasons is not [OutReason.Dead]).Select(v => v.Life) : [lives[id]])
-                    (lives[gone.Id], decided) = (gone with { State = LifeState.Out }, now);
+                foreach (var gone in judges[id].StopReason is null ? verdicts.Where(v => v.Reasons is not [DownReason.Crashed]).Select(v => v.Incarnation) : [incarnations[id]])
+                    (incarnations[gone.Id], decided) = (gone with { State = IncarnationState.Down }, now);
             }
         }
-        return new CutOutcome(groups, store, witness, [.. Serving().Select(l => l.Name)], [.. lives.Where(l => !IsIn(l)).Select(l => l.Name)], decided.TotalSeconds, isRace);
+        return new CutOutcome(groups, store, witness, [.. Serving().Select(row => row.Name)], [.. incarnations.Where(row => !IsIn(row)).Select(row => row.Name)], decided.TotalSeconds, isRace);
 
-        IEnumerable<Life> Serving() => lives.Where(l => IsIn(l) && judges.ContainsKey(l.Id));
+        IEnumerable<Incarnation> Serving() => incarnations.Where(row => IsIn(row) && judges.ContainsKey(row.Id));
     }
 
-    private static bool IsIn(Life life) => life.State == LifeState.In;
+    private static bool IsIn(Incarnation incarnation) => incarnation.State == IncarnationState.Up;
 
     private static IEnumerable<ImmutableArray<string>> Divisions(int nodes) => nodes == 0 ? [[]]
         : Divisions(nodes - 1).SelectMany(groups => groups.Select((group, i) => groups.SetItem(i, $"{group} n{nodes}")).Append(groups.Add($"n{nodes}")));

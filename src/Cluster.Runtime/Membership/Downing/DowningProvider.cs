@@ -3,7 +3,7 @@ using Akka.Cluster;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Tells Akka.Cluster that nothing of its own decides: <see cref="Membership.NodeLife"/> downs whom the store says is out.</summary>
+/// <summary>Tells Akka.Cluster that nothing of its own decides: <see cref="MembershipAgent"/> downs whom the store says is out.</summary>
 /// <remarks>Named in the actor system's configuration, which makes it.</remarks>
 internal sealed class DowningProvider : IDowningProvider
 {

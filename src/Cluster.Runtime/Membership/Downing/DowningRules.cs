@@ -15,7 +15,7 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
     private static readonly TimeSpan SparedFor = TimeSpan.FromSeconds(1.5);
 
     /// <summary>Who stays where only its link to one other member is cut, and the resolver favours neither; null where nobody does.</summary>
-    public Func<Life, bool>? IsSpared { get; init; }
+    public Func<Incarnation, bool>? IsSpared { get; init; }
 
     /// <summary>How many witnesses have answered within a time.</summary>
     public Func<TimeSpan, int> WitnessesSeen { get; init; } = static _ => 0;
@@ -37,7 +37,7 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
 
     /// <param name="options">Without faults.</param>
     /// <param name="own">The program's resolver, which comes before that of the options.</param>
-    public static DowningRules Of(DowningOptions options, ISplitBrainResolver? own = null) => new(own is null ? Named(options)! : new OwnResolver(own), options.Role);
+    public static DowningRules Of(DowningOptions options, ISplitBrainResolver? own = null) => new(own is null ? Named(options)! : new ApplicationResolver(own), options.Role);
 
     /// <summary>What all nodes must agree on, or each side might stop for the other.</summary>
     public SharedSettings Shared(DowningOptions options)
@@ -51,14 +51,14 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
     }
 
     /// <inheritdoc cref="ISplitBrainResolver.Wait" />
-    public TimeSpan? Wait(IReadOnlyList<Life> members, Func<Life, bool> isHeard, TimeSpan cutFor)
+    public TimeSpan? Wait(IReadOnlyList<Incarnation> members, Func<Incarnation, bool> isReachable, TimeSpan partitionedFor)
     {
-        if (members.All(isHeard)) return Side.First; // Who is missed has not entered, and is no rival.
+        if (members.All(isReachable)) return Side.First; // Who is missed has not entered, and is no rival.
         var allVote = !members.Any(m => m.Has(Role));
-        var wait = Resolver.Wait(new Side([.. members.Select(m => new SideMember(m.Name, isHeard(m), allVote || m.Has(Role), m.Zone))], WitnessesSeen(cutFor)));
+        var wait = Resolver.Wait(new Side([.. members.Select(m => new SideMember(m.Name, isReachable(m), allVote || m.Has(Role), m.Zone))], WitnessesSeen(partitionedFor)));
         if (IsSpared is null || members.Count < 3) return wait;
         // All later sides move too, or one with several bad links would come before those who spare it.
-        return wait == Side.First && !members.Any(m => !isHeard(m) && IsSpared(m)) ? wait : wait + SparedFor;
+        return wait == Side.First && !members.Any(m => !isReachable(m) && IsSpared(m)) ? wait : wait + SparedFor;
     }
 
     private static string Letters(string name) => string.Concat(name.Where(char.IsLetterOrDigit));

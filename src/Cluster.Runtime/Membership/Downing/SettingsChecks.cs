@@ -22,7 +22,7 @@ internal static class SettingsChecks
     public static string? OfWatching(int watched, int members) => watched >= members - 1 ? null
         : $"akka.cluster.failure-detector.monitored-by-nr-of-members is {watched} with {members} members, so no node sees a whole network partition. Set it to {members} or more.";
 
-    public static IEnumerable<string> OfDowning(DowningOptions options, ISplitBrainResolver resolver, IReadOnlyList<Life> members)
+    public static IEnumerable<string> OfDowning(DowningOptions options, ISplitBrainResolver resolver, IReadOnlyList<Incarnation> members)
     {
         var voters = members.Count(m => m.Has(options.Role));
         if (options.Role.Length > 0 && voters == 0)
@@ -32,6 +32,6 @@ internal static class SettingsChecks
             yield return $"Cluster:Downing:QuorumSize is {options.QuorumSize} with {voters} voting members, so any network partition between them stops all nodes. Start more nodes, or lower it.";
         if (resolver is KeepReferee && options.Referee.Length > 0 && members.All(m => m.Name != options.Referee))
             yield return $"Cluster:Downing:Referee is '{options.Referee}', which is not a member, so a network partition {(options.Strict ? "stops all nodes" : "is decided late")}. Start it, or name another one.";
-        if (resolver is OwnResolver { Fault: { } fault }) yield return fault;
+        if (resolver is ApplicationResolver { Fault: { } fault }) yield return fault;
     }
 }

@@ -26,11 +26,11 @@ public sealed class CutWalkTests
     [InlineData("keep-referee WitnessQuorum=3", "n1 n2 | n3", "n1 n2", 11.5)]
     [InlineData("lease-majority", "n1 | n2 n3 | n4", "n2 n3", 6.5)]
     [InlineData("down-all", "n1 n2 | n3", "", 10.5)]
-    public void Who_lives_after_a_cut_and_how_soon(string settings, string cut, string lives, double seconds)
+    public void Who_lives_after_a_cut_and_how_soon(string settings, string cut, string incarnations, double seconds)
     {
         var groups = cut.Split(" | ");
         var outcome = CutWalk.Play(DowningRules.Named(Options(settings))!, [.. groups], [.. groups], [groups[^1]], witnesses: 2);
-        Assert.Equal((lives, seconds), (string.Join(' ', outcome.Lives), outcome.Seconds));
+        Assert.Equal((incarnations, seconds), (string.Join(' ', outcome.Lives), outcome.Seconds));
     }
 
     [Fact]
@@ -58,13 +58,13 @@ public sealed class CutWalkTests
     [Fact]
     public void A_side_that_must_stop_does_although_its_rival_has_stopped_first()
     {
-        var judge = new Judge(1, ActorCluster.Membership.NodeTimes.Default, new DowningRules(new DownAll()));
+        var judge = new DowningDecider(1, ActorCluster.Membership.NodeTimes.Default, new DowningRules(new DownAll()));
         for (var second = 0; second <= 8; second++)
         {
-            Assert.Null(judge.Stops);
-            judge.Look(Rows.Of(second < 7 ? "ann bob" : "ann bob:out", second), l => l.Name == "ann" || second >= 7, _ => false, TimeSpan.FromSeconds(second));
+            Assert.Null(judge.StopReason);
+            judge.Decide(Rows.Of(second < 7 ? "ann bob" : "ann bob:down", second), row => row.Name == "ann" || second >= 7, _ => false, TimeSpan.FromSeconds(second));
         }
-        Assert.Equal("its side of a network partition must stop, according to down-all", judge.Stops);
+        Assert.Equal("its side of a network partition must stop, according to down-all", judge.StopReason);
     }
 
     [Theory]
@@ -72,12 +72,12 @@ public sealed class CutWalkTests
     [InlineData("nobodys", 3)]
     public void Only_those_with_the_role_vote_unless_nobody_has_it(string role, int seconds) => Assert.Equal(
         TimeSpan.FromSeconds(seconds),
-        new DowningRules(new KeepMajority(), role).Wait([.. Rows.Of("ann bob carl").In.Select(l => l with { Roles = l.Name == "carl" ? "web, core" : "web" })], l => l.Name == "carl", default));
+        new DowningRules(new KeepMajority(), role).Wait([.. Rows.Of("ann bob carl").Members.Select(row => row with { Roles = row.Name == "carl" ? "web, core" : "web" })], row => row.Name == "carl", default));
 
     [Fact]
     public void Where_a_programs_resolver_throws_the_larger_side_goes_on_late()
     {
-        var own = new OwnResolver(new Broken());
+        var own = new ApplicationResolver(new Broken());
         Assert.All(CutWalk.All(own, 3).Where(c => c.Groups.Length == 2), cut => Assert.Equal((2, 11.5), (cut.Lives.Length, cut.Seconds)));
         Assert.Equal("The resolver own:broken threw InvalidOperationException: no zones", own.Fault);
     }

@@ -6,7 +6,7 @@ namespace ActorCluster.Membership;
 
 /// <summary>Asks members whether their database has this node's row. If it has not, this node is on a copy. Thread-safe.</summary>
 /// <remarks>Nodes of 54aa57a do not answer; a node never joins them either unless their heartbeats move in its own database.</remarks>
-internal sealed class Admission(ActorSystem system, Life self)
+internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
 {
     private const string ActorName = "admission";
     private const string Known = "known";
@@ -18,10 +18,10 @@ internal sealed class Admission(ActorSystem system, Life self)
     /// <summary>Lets a member answer.</summary>
     /// <param name="system">The member's.</param>
     /// <param name="read">Reads its database now.</param>
-    public static void Serve(ActorSystem system, Func<Task<Roster>> read) => system.ActorOf(Props.Create(() => new Answerer(read)), ActorName);
+    public static void Serve(ActorSystem system, Func<Task<MembershipSnapshot>> read) => system.ActorOf(Props.Create(() => new Responder(read)), ActorName);
 
     /// <summary>True once the member has said that it does not know this node. Asks again until it has an answer.</summary>
-    public bool IsUnknownTo(Life member)
+    public bool IsUnknownTo(Incarnation member)
     {
         if (!_answers.TryGetValue(member.Id, out var answer) || answer is { IsCompleted: true, IsCompletedSuccessfully: false })
         {
@@ -32,7 +32,7 @@ internal sealed class Admission(ActorSystem system, Life self)
         return answer is { IsCompletedSuccessfully: true, Result: Unknown };
     }
 
-    private sealed class Answerer(Func<Task<Roster>> read) : UntypedActor
+    private sealed class Responder(Func<Task<MembershipSnapshot>> read) : UntypedActor
     {
         protected override void OnReceive(object message)
         {
@@ -43,7 +43,7 @@ internal sealed class Admission(ActorSystem system, Life self)
         {
             try
             {
-                var ids = (await read().ConfigureAwait(false)).Lives.Select(life => $"{life.Id}").ToHashSet();
+                var ids = (await read().ConfigureAwait(false)).Incarnations.Select(incarnation => $"{incarnation.Id}").ToHashSet();
                 // A node that has merely taken over the member's address belongs to another cluster, and has nothing to say.
                 if (ids.Contains(member)) sender.Tell(ids.Contains(asker) ? Known : Unknown, ActorRefs.NoSender);
             }

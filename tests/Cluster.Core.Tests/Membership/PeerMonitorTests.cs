@@ -2,10 +2,10 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Tests.Membership;
 
-public sealed class LifeWatchTests
+public sealed class PeerMonitorTests
 {
-    private readonly LifeWatch _watch = new();
-    private readonly Roster _rows = Rows.Of("ann bob");
+    private readonly PeerMonitor _watch = new();
+    private readonly MembershipSnapshot _rows = Rows.Of("ann bob");
 
     [Fact]
     public void A_life_stands_still_from_the_last_change_of_its_pulse()
@@ -15,19 +15,19 @@ public sealed class LifeWatchTests
         Look(second: 102, pulse: 2);
         Look(second: 104, pulse: 2);
 
-        Assert.Equal(TimeSpan.FromSeconds(3), _watch.StillFor(_rows.Find("bob")));
+        Assert.Equal(TimeSpan.FromSeconds(3), _watch.SilentFor(_rows.Find("bob")));
     }
 
     [Fact]
     public void A_life_is_unheard_from_the_first_look_that_did_not_hear_it_and_heard_again_at_once()
     {
         Look(second: 100);
-        Assert.Null(_watch.UnheardFor(_rows.Find("bob")));
+        Assert.Null(_watch.UnreachableFor(_rows.Find("bob")));
         Look(second: 101, hears: false);
         Look(second: 103, hears: false);
-        Assert.Equal(TimeSpan.FromSeconds(2), _watch.UnheardFor(_rows.Find("bob")));
+        Assert.Equal(TimeSpan.FromSeconds(2), _watch.UnreachableFor(_rows.Find("bob")));
         Look(second: 104);
-        Assert.Null(_watch.UnheardFor(_rows.Find("bob")));
+        Assert.Null(_watch.UnreachableFor(_rows.Find("bob")));
     }
 
     [Fact]
@@ -38,17 +38,17 @@ public sealed class LifeWatchTests
 
         Look(second: 106, hears: false); // Frozen, or without the store: the others may have lived all the while.
 
-        Assert.Equal(TimeSpan.Zero, _watch.StillFor(_rows.Find("bob")));
-        Assert.Equal(TimeSpan.Zero, _watch.UnheardFor(_rows.Find("bob")));
+        Assert.Equal(TimeSpan.Zero, _watch.SilentFor(_rows.Find("bob")));
+        Assert.Equal(TimeSpan.Zero, _watch.UnreachableFor(_rows.Find("bob")));
     }
 
     [Fact]
     public void A_life_that_is_new_has_stood_still_for_no_time()
     {
         Look(second: 100);
-        Assert.Equal(TimeSpan.Zero, _watch.StillFor(Rows.Of("ann bob carl").Find("carl")));
+        Assert.Equal(TimeSpan.Zero, _watch.SilentFor(Rows.Of("ann bob carl").Find("carl")));
     }
 
     private void Look(int second, long pulse = 0, bool hears = true) =>
-        _watch.Saw(_rows.Pulsing(pulse, _ => true), life => hears || life.Name == "ann", TimeSpan.FromSeconds(second));
+        _watch.Observe(_rows.WithHeartbeat(pulse, _ => true), incarnation => hears || incarnation.Name == "ann", TimeSpan.FromSeconds(second));
 }

@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Membership;
 
-public sealed class StoreAwayTests(ITestOutputHelper output)
+public sealed class DatabaseUnavailableTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
@@ -22,7 +22,7 @@ public sealed class StoreAwayTests(ITestOutputHelper output)
         await net.JoinRoomsAsync(nodes[0]);
 
         cable.Pull();
-        await TestNet.UntilAsync("carl is out", () => nodes[0].Node.Life!.Roster.In.Count() == 2, Patience);
+        await TestNet.UntilAsync("carl is out", () => nodes[0].Node.Membership!.Snapshot.Members.Count() == 2, Patience);
         await net.SayInRoomsAsync(nodes[0]);
         await TestNet.UntilAsync("carl has found out without the store", () => nodes[2].Lives == 2, Patience);
         cable.Plug();
@@ -43,7 +43,7 @@ public sealed class StoreAwayTests(ITestOutputHelper output)
         await net.JoinRoomsAsync(nodes[0]);
 
         server.Stop();
-        await TestNet.UntilAsync("both miss the store", () => nodes.All(n => n.Node.Life!.StoreFault is not null), Patience);
+        await TestNet.UntilAsync("both miss the store", () => nodes.All(n => n.Node.Membership!.StoreFault is not null), Patience);
         server.Start();
         await TestNet.ServeAsync(nodes);
 
@@ -70,7 +70,7 @@ public sealed class StoreAwayTests(ITestOutputHelper output)
         Assert.Equal(2, (await ann.Rooms.SayAsync("raku", "eve", "lost", once)).Seq);
         Assert.Equal(3, (await ann.Rooms.SayAsync("raku", "eve", "lost too")).Seq);
         var wentBack = new TaskCompletionSource();
-        ann.Node.Life!.StoreWentBack += wentBack.SetResult;
+        ann.Node.Membership!.StoreLostCommits += wentBack.SetResult;
 
         first.Stop();
         second.Start();

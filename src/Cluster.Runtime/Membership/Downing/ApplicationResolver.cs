@@ -3,7 +3,7 @@ using ActorCluster.Downing;
 namespace ActorCluster.Membership;
 
 /// <summary>A program's resolver, held to its word: where it fails, its side acts late, the larger one first.</summary>
-internal sealed class OwnResolver(ISplitBrainResolver own) : ISplitBrainResolver
+internal sealed class ApplicationResolver(ISplitBrainResolver own) : ISplitBrainResolver
 {
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(1);
 

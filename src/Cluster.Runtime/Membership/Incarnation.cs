@@ -6,23 +6,23 @@ using Akka.Cluster;
 namespace ActorCluster.Membership;
 
 /// <summary>Where a life stands.</summary>
-internal enum LifeState
+internal enum IncarnationState
 {
     /// <summary>It looks for the cluster.</summary>
     Starting,
 
     /// <summary>It makes a new cluster, of which it is the first.</summary>
-    Founding,
+    Bootstrapping,
 
     /// <summary>It is a member.</summary>
-    In,
+    Up,
 
     /// <summary>It has ended, or must: nobody comes back from here.</summary>
-    Out,
+    Down,
 }
 
 /// <summary>One start of a node, as its row in the store has it. A verdict on one never touches the next.</summary>
-internal sealed record Life
+internal sealed record Incarnation
 {
     /// <summary>Among its <see cref="Roles"/>, and no role of its actor system: it has <c>Cluster:Node:DisableLan</c>.</summary>
     public const string NoLan = "no-lan";
@@ -55,29 +55,29 @@ internal sealed record Life
     public string Cluster { get; init; } = "";
 
     /// <summary>Changes each second while it lives. Only whether it changes says something.</summary>
-    public long Pulse { get; init; }
+    public long Heartbeat { get; init; }
 
-    public LifeState State { get; init; }
+    public IncarnationState State { get; init; }
 
     /// <summary>Place in the order in which lives came in: the oldest has the lowest; 0 before.</summary>
-    public long Place { get; init; }
+    public long Ordinal { get; init; }
 
     /// <summary>An operator wants it without rooms by then; null: nobody does.</summary>
-    public DateTimeOffset? EmptyBy { get; init; }
+    public DateTimeOffset? DrainBy { get; init; }
 
     /// <summary>By the cluster's settings.</summary>
     public NodeMode Mode { get; init; }
 
     /// <summary>By when it should carry nothing, since it drains or is a front end; null: it takes its share.</summary>
-    public DateTimeOffset? FreeBy => Mode == NodeMode.FrontEnd ? DateTimeOffset.UnixEpoch : EmptyBy;
+    public DateTimeOffset? FreeBy => Mode == NodeMode.FrontEnd ? DateTimeOffset.UnixEpoch : DrainBy;
 
     /// <summary>Why it is out; empty before.</summary>
-    public string Why { get; init; } = "";
+    public string DownReason { get; init; } = "";
 
     public static long NewId() => BitConverter.ToInt64(RandomNumberGenerator.GetBytes(8)) & long.MaxValue;
 
     /// <summary>A new one, of this actor system.</summary>
-    public static Life Of(Cluster cluster, string name) => new()
+    public static Incarnation Of(Cluster cluster, string name) => new()
     {
         Id = NewId(),
         Name = name,
@@ -87,7 +87,7 @@ internal sealed record Life
     };
 
     /// <summary>With what a node announces of itself. Capabilities travel among the roles, where older releases pass over them.</summary>
-    public Life With(RuntimeOptions options, IEnumerable<string> capabilities) => this with
+    public Incarnation With(RuntimeOptions options, IEnumerable<string> capabilities) => this with
     {
         Url = options.Node is { DisableLan: true, IsListed: false, Clients.Length: > 0 }
             && LanAddress.Is(new Uri(options.Node.Clients).IdnHost) ? "" : options.Node.Clients,

@@ -5,16 +5,16 @@ using Akka.Remote;
 namespace ActorCluster.Membership;
 
 /// <summary>Tells of addresses whose connection broke or that are not reached: no proof of a death, but the moment to look for one.</summary>
-internal sealed class CrashEvidence : ReceiveActor
+internal sealed class ConnectionFailureListener : ReceiveActor
 {
-    public CrashEvidence(Action<Address> suspect, Action<Address> shunned)
+    public ConnectionFailureListener(Action<Address> suspect, Action<Address> quarantinedBy)
     {
         Receive<DisassociatedEvent>(e => suspect(e.RemoteAddress));
         Receive<AssociationErrorEvent>(e => suspect(e.RemoteAddress));
         Receive<ThisActorSystemQuarantinedEvent>(e =>
         {
             suspect(e.RemoteAddress);
-            shunned(e.RemoteAddress);
+            quarantinedBy(e.RemoteAddress);
         });
         Receive<ClusterEvent.UnreachableMember>(e => suspect(e.Member.Address));
         Receive<ClusterEvent.CurrentClusterState>(_ => { });

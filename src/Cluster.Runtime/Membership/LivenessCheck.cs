@@ -3,16 +3,16 @@ using ActorCluster.Storage;
 namespace ActorCluster.Membership;
 
 /// <summary>Whether a life runs, for somebody who is no node.</summary>
-internal static class LifeSigns
+internal static class LivenessCheck
 {
-    public static async Task<bool> HoldsLockAsync(StoreSession db, StoreAddress store, long life)
+    public static async Task<bool> HoldsLockAsync(StoreSession db, StoreAddress store, long incarnationId)
     {
         if (store.IsPostgres)
         {
             const string Held = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 1 AND (CAST(classid AS bigint) << 32 | CAST(objid AS bigint)) = @life";
-            return await db.CountAsync(Held, ("life", life)).ConfigureAwait(false) > 0;
+            return await db.CountAsync(Held, ("life", incarnationId)).ConfigureAwait(false) > 0;
         }
-        return IsHeld(SqliteMembershipTable.LockOf(store, life));
+        return IsHeld(SqliteMembershipTable.LockOf(store, incarnationId));
     }
 
     /// <summary>On SQLite; the database itself may be damaged or gone.</summary>

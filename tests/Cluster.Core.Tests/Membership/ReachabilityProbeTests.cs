@@ -6,7 +6,7 @@ using Akka.TestKit.Xunit2;
 
 namespace ActorCluster.Tests.Membership;
 
-public sealed class GreetingsTests() : TestKit(Plain)
+public sealed class ReachabilityProbeTests() : TestKit(Plain)
 {
     private const string Plain = "akka { loglevel = OFF, actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }";
 
@@ -14,7 +14,7 @@ public sealed class GreetingsTests() : TestKit(Plain)
     public async Task A_member_that_reads_nothing_on_a_connection_that_stands_is_dialled_anew()
     {
         using var starter = ActorSystem.Create(Sys.Name, Plain);
-        var member = Life.Of(Cluster.Get(Sys), "ann");
+        var member = Incarnation.Of(Cluster.Get(Sys), "ann");
         var daemon = starter.ActorSelection($"{member.Address}/system/cluster");
         await daemon.ResolveOne(TestCluster.Patience);
         // What Akka tells a reader when a second connection comes from the same system.
@@ -23,7 +23,7 @@ public sealed class GreetingsTests() : TestKit(Plain)
         await ExpectMsgAsync<object>(TestCluster.Patience);
         await Assert.ThrowsAsync<ActorNotFoundException>(() => daemon.ResolveOne(TimeSpan.FromSeconds(1)));
 
-        var greetings = new Greetings(starter);
-        await TestCluster.UntilAsync("it answers", () => greetings.DoesAnswer(member));
+        var greetings = new ReachabilityProbe(starter);
+        await TestCluster.UntilAsync("it answers", () => greetings.IsReachable(member));
     }
 }
