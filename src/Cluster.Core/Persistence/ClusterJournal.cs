@@ -9,66 +9,91 @@ using Akka.Persistence.Sql.Journal;
 
 namespace ActorCluster.Persistence;
 
-/// <summary>Akka's SQL journal, with a way of writing that is ours: events of many actors share a commit, and one that conflicts fails alone.</summary>
-/// <remarks>All reads are Akka's.</remarks>
+/// <summary>
+/// Akka's SQL journal with batching: the events of many actors share a commit, and their recoveries share queries. An
+/// actor whose write conflicts, or whose rows cannot be read, fails alone.
+/// </summary>
 internal sealed class ClusterJournal : SqlWriteJournal
 {
     private readonly ConcurrentDictionary<string, Task> _writing = new(StringComparer.Ordinal);
     private readonly ExtendedActorSystem _system = (ExtendedActorSystem)Context.System;
     private readonly JournalStore _store = JournalStore.Of(Context.System);
+    private readonly RecoveryQueries _queries;
+    private readonly string? _defaultSerializer;
 
     public ClusterJournal(Config config)
         : base(config)
     {
+        _queries = new RecoveryQueries(_store);
+        _defaultSerializer = config.GetString("serializer", null);
     }
 
-    /// <summary>Waits for what is being written of the same actor: a new life must see it.</summary>
-    public override async Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
+    /// <summary>Waits for the actor's write in flight, which its next incarnation must see.</summary>
+    public override Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
     {
-        await _store.Address.Reach().ConfigureAwait(false);
-        if (_writing.TryGetValue(persistenceId, out var writing)) await writing.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return await base.ReadHighestSequenceNrAsync(persistenceId, fromSequenceNr, cancellationToken).ConfigureAwait(false);
-    }
+        return _writing.TryGetValue(persistenceId, out var writing) ? ReadAfterAsync(writing) : ReadAsync();
 
-    /// <returns>For each of them why it was rejected, which is that nobody can write it; the others are written. Null where none was.</returns>
-    protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
-    {
-        var (id, followsOn, entries, rejected) = ("", false, new List<JournalEntry>(), ImmutableList.CreateBuilder<Exception>());
-        List<StoreStatement>? beside = null;
-        foreach (var write in messages)
+        Task<long> ReadAsync() => _queries.HighestAsync(persistenceId, fromSequenceNr, cancellationToken);
+
+        async Task<long> ReadAfterAsync(Task write)
         {
-            var payloads = (IImmutableList<IPersistentRepresentation>)write.Payload;
-            if (rejected.Count == 0) (id, followsOn) = (write.PersistenceId, payloads[0].Payload is IFollowsOn);
-            try
+            await write.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return await ReadAsync().ConfigureAwait(false);
+        }
+    }
+
+    /// <exception cref="InvalidDataException">An event cannot be deserialized. The serializer's error is inside.</exception>
+    public override async Task ReplayMessagesAsync(
+        IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max, Action<IPersistentRepresentation> recoveryCallback)
+    {
+        var after = Math.Max(fromSequenceNr, 1) - 1;
+        while (after < toSequenceNr && max > 0)
+        {
+            var page = await _queries.EventsAsync(persistenceId, after + 1, Math.Min(toSequenceNr - after, max)).ConfigureAwait(false);
+            if (page is null) return;
+            foreach (var row in page)
             {
-                entries.AddRange(payloads.Select(Entry).ToList());
-                foreach (var payload in payloads)
-                    if (payload.Payload is IWritesBeside { Beside.Count: > 0 } also) (beside ??= []).AddRange(also.Beside);
-                rejected.Add(null!);
-            }
-            catch (Exception cause)
-            {
-                rejected.Add(cause);
+                after = row.Seq;
+                if (after > toSequenceNr) return;
+                if (row.IsDeleted) continue;
+                recoveryCallback(EventOf(persistenceId, row));
+                max--;
             }
         }
-        if (entries.Count > 0) await WriteAsync(new EventsWork(id, entries, followsOn, cancellationToken, beside)).ConfigureAwait(false);
-        return rejected.Exists(r => r is not null) ? rejected.ToImmutable() : null!;
+    }
+
+    /// <returns>Null if all were written. Else, for each write, why it cannot be serialized, or null; the others were written.</returns>
+    protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
+    {
+        var batch = new WriteBatch(_system);
+        foreach (var write in messages) batch.Add(write);
+        if (batch.ToWork(cancellationToken) is not { } events) return batch.Rejections!;
+
+        var writing = _writing[events.Id] = _store.WriteAsync(events);
+        try
+        {
+            await writing.ConfigureAwait(false);
+            return batch.Rejections!;
+        }
+        finally
+        {
+            _writing.TryRemove(KeyValuePair.Create(events.Id, writing));
+        }
     }
 
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken) =>
         _store.WriteAsync(new StatementWork(JournalRows.DeleteUpTo(_store.Address, persistenceId, toSequenceNr), cancellationToken));
 
-    private async Task WriteAsync(EventsWork events)
+    private Persistent EventOf(string id, in PersistedRow row)
     {
-        var writing = _writing[events.Id] = _store.WriteAsync(events);
-        try { await writing.ConfigureAwait(false); }
-        finally { _writing.TryRemove(KeyValuePair.Create(events.Id, writing)); }
-    }
-
-    private JournalEntry Entry(IPersistentRepresentation message)
-    {
-        var (payload, tags) = message.Payload is Tagged tagged ? (tagged.Payload, tagged.Tags) : (message.Payload, null);
-        var (serializer, manifest, bytes) = StoredBytes.Of(payload, _system);
-        return new JournalEntry(message.SequenceNr, serializer, manifest, bytes, tags);
+        try
+        {
+            var payload = StoredBytes.Read(row, _system, _defaultSerializer);
+            return new Persistent(payload, row.Seq, id, row.Manifest, sender: ActorRefs.NoSender, timestamp: row.Created);
+        }
+        catch (Exception cause)
+        {
+            throw new InvalidDataException($"Event {row.Seq} of {id} cannot be deserialized: {cause.Message}", cause);
+        }
     }
 }

@@ -6,15 +6,35 @@ using Akka.Persistence.Sql.Snapshot;
 
 namespace ActorCluster.Persistence;
 
-/// <summary>Akka's SQL snapshots, written in the commits of the journal: beside a busy one SQLite would hardly ever let them in.</summary>
+/// <summary>Akka's SQL snapshot store with batching: loads of many actors share a query, and saves share the journal's commits.</summary>
+/// <remarks>Beside a busy journal, SQLite would hardly ever admit a commit of the snapshot store's own.</remarks>
 internal sealed class ClusterSnapshots : SqlSnapshotStore
 {
     private readonly ExtendedActorSystem _system = (ExtendedActorSystem)Context.System;
     private readonly JournalStore _store = JournalStore.Of(Context.System);
     private readonly SnapshotRows _rows;
+    private readonly RecoveryQueries _queries;
+    private readonly string? _defaultSerializer;
+    private SnapshotMetadata? _failedSave;
 
     public ClusterSnapshots(Config config)
-        : base(config) => _rows = new SnapshotRows(_store.Address);
+        : base(config)
+    {
+        _rows = new SnapshotRows(_store.Address);
+        _queries = new RecoveryQueries(_store);
+        _defaultSerializer = config.GetString("serializer", null);
+    }
+
+    /// <remarks>Like Akka's SQL snapshot store, it ignores the lower bounds of the criteria.</remarks>
+    protected override async Task<SelectedSnapshot?> LoadAsync(
+        string persistenceId, SnapshotSelectionCriteria criteria, CancellationToken cancellationToken)
+    {
+        var found = await _queries.SnapshotAsync(persistenceId, criteria.MaxSequenceNr, criteria.MaxTimeStamp, cancellationToken)
+            .ConfigureAwait(false);
+        if (found is not [var row]) return null;
+        var metadata = new SnapshotMetadata(persistenceId, row.Seq, new DateTime(row.Created));
+        return new SelectedSnapshot(metadata, StoredBytes.Read(row, _system, _defaultSerializer));
+    }
 
     protected override Task SaveAsync(SnapshotMetadata metadata, object snapshot, CancellationToken cancellationToken)
     {
@@ -26,13 +46,20 @@ internal sealed class ClusterSnapshots : SqlSnapshotStore
             cancellationToken);
     }
 
+    /// <summary>Akka calls this just before it deletes the snapshot of a failed save.</summary>
+    protected override bool ReceivePluginInternal(object message)
+    {
+        if (message is SaveSnapshotFailure failure) _failedSave = failure.Metadata;
+        return base.ReceivePluginInternal(message);
+    }
+
     /// <remarks>
-    /// After a save that is not known to have succeeded, Akka deletes that very snapshot. A room's may have replaced the older one by then, and is
-    /// sound, so it stays.
+    /// The snapshot of a failed save stays. If it was committed after all, it is complete, and may have replaced the older
+    /// one. If the database is unavailable, the deletion would fail too, and Akka would log an error for each actor.
     /// </remarks>
     protected override Task DeleteAsync(SnapshotMetadata metadata, CancellationToken cancellationToken)
     {
-        if (JournalSchema.IsOfARoom(metadata.PersistenceId)) return Task.CompletedTask;
+        if (ReferenceEquals(metadata, Interlocked.Exchange(ref _failedSave, null))) return Task.CompletedTask;
         var atMax = metadata.Timestamp > DateTime.MinValue ? metadata.Timestamp : DateTime.MaxValue;
         return WriteAsync(_rows.Delete(metadata.PersistenceId, metadata.SequenceNr, metadata.SequenceNr, DateTime.MinValue, atMax), cancellationToken);
     }

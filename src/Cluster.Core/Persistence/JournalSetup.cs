@@ -53,6 +53,8 @@ internal static class JournalSetup
                 actorcluster {
                   class = "{{typeof(ClusterJournal).AssemblyQualifiedName}}"
                   plugin-id = "{{Journal}}"
+                  # It never blocks. Akka's default is a thread of its own, which each request would have to wake.
+                  plugin-dispatcher = akka.actor.default-dispatcher
                   auto-initialize = off
                   read-isolation-level = {{reads}}
                   # The filter drops events of an owner that comes back, as if he had written them too late.
@@ -60,6 +62,8 @@ internal static class JournalSetup
                   # Never open: half open, it throws inside the journal and the snapshot store, and whoever asked them waits for his own time-out. Callers pause between repeats as it is.
                   circuit-breaker { max-failures = 1000000000, call-timeout = 10 s, reset-timeout = 1 s }
                   recovery-event-timeout = 10 s
+                  # For this journal alone. It is enough to fill a batch of each of the three queries of a recovery.
+                  max-concurrent-recoveries = 1024
                   default {
                     {{schema}}
                     journal.table-name = "{{JournalSchema.Journal}}"
@@ -86,6 +90,7 @@ internal static class JournalSetup
                 actorcluster {
                   class = "{{typeof(ClusterSnapshots).AssemblyQualifiedName}}"
                   plugin-id = "{{Snapshots}}"
+                  plugin-dispatcher = akka.actor.default-dispatcher
                   auto-initialize = off
                   read-isolation-level = {{reads}}
                   circuit-breaker { max-failures = 1000000000, call-timeout = 10 s, reset-timeout = 1 s }

@@ -17,6 +17,9 @@ internal sealed class JournalStore : Setup
 
     public StoreAddress Address { get; }
 
+    /// <summary>Recoveries wait for it. In an existing cluster, the application's actors may start before the tables exist.</summary>
+    public Task TablesReady { get; init; } = Task.CompletedTask;
+
     /// <summary>One for the journal and the snapshots; it ends with the system.</summary>
     public IStoreWriter Writer => _writer.Value;
 

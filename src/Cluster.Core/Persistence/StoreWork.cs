@@ -8,7 +8,10 @@ internal abstract class StoreWork(CancellationToken cancel)
 {
     private readonly TaskCompletionSource _done = new();
 
-    public bool IsGivenUp => cancel.IsCancellationRequested;
+    /// <summary>A second token with the same effect: see <see cref="IMayBeAbandoned"/>.</summary>
+    public CancellationToken Abandoned { get; init; }
+
+    public bool IsGivenUp => cancel.IsCancellationRequested || Abandoned.IsCancellationRequested;
 
     /// <summary>Ends when it is on stable storage, or with the reason why it is not known that it is.</summary>
     public Task Done => _done.Task;

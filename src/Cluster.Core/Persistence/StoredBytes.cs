@@ -3,15 +3,27 @@ using Akka.Serialization;
 
 namespace ActorCluster.Persistence;
 
-/// <summary>What journal and snapshots keep of a value: who reads it, under which name, and its bytes.</summary>
+/// <summary>How the journal and the snapshot store keep a value: its serializer's id, its manifest and its bytes.</summary>
 internal static class StoredBytes
 {
     public static (int Serializer, string Manifest, byte[] Bytes) Of(object value, ExtendedActorSystem system)
     {
         var serializer = system.Serialization.FindSerializerForType(value.GetType());
-        var manifest = serializer is SerializerWithStringManifest named ? named.Manifest(value) : serializer.IncludeManifest ? Akka.Util.TypeExtensions.TypeQualifiedName(value.GetType()) : "";
-        // Others may hold actors, whose addresses are written whole.
-        var bytes = value is IWire ? serializer.ToBinary(value) : Serialization.WithTransport(system, () => serializer.ToBinary(value));
-        return (serializer.Identifier, manifest, bytes);
+        // Other values may hold actor references, which are written with their full address.
+        var bytes = value is IWire
+            ? serializer.ToBinary(value)
+            : Serialization.WithTransport(system, (serializer, value), static state => state.serializer.ToBinary(state.value));
+        return (serializer.Identifier, Serialization.ManifestFor(serializer, value), bytes);
+    }
+
+    /// <summary>Throws whatever the serializer throws.</summary>
+    /// <param name="row">An event or a snapshot.</param>
+    /// <param name="system">Has the serializers.</param>
+    /// <param name="defaultSerializer">The plugin's setting <c>serializer</c>, for a row that names none.</param>
+    public static object Read(in PersistedRow row, ExtendedActorSystem system, string? defaultSerializer)
+    {
+        if (row.Serializer is { } id) return system.Serialization.Deserialize(row.Bytes, id, row.Manifest);
+        var type = Type.GetType(row.Manifest, throwOnError: true);
+        return system.Serialization.Deserialize(row.Bytes, system.Serialization.FindSerializerForType(type, defaultSerializer).Identifier, type);
     }
 }

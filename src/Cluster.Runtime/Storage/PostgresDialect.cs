@@ -44,6 +44,19 @@ internal sealed class PostgresDialect : SqlDialect
 
     public override string Rows(string parameter, string column) => $"(SELECT unnest(@{parameter}) AS {column})";
 
+    public override string KeyRows =>
+        """
+        (SELECT place - 1 AS slot, id, number1, number2
+        FROM unnest(@ids, @numbers1, @numbers2) WITH ORDINALITY keys(id, number1, number2, place))
+        """;
+
+    public override (string Name, object Value)[] Keys(IReadOnlyList<QueryKey> keys) =>
+    [
+        ("ids", keys.Select(key => key.Id).ToArray()),
+        ("numbers1", keys.Select(key => key.Number1).ToArray()),
+        ("numbers2", keys.Select(key => key.Number2).ToArray()),
+    ];
+
     public override string LookUp(string table, string alias, string condition) =>
         $"CROSS JOIN LATERAL (SELECT * FROM {table} {alias} WHERE {condition} OFFSET 0) {alias}";
 

@@ -58,6 +58,15 @@ internal abstract class SqlDialect
     /// <summary>A subquery with a row for each text of a <see cref="List"/>.</summary>
     public abstract string Rows(string parameter, string column);
 
+    /// <summary>
+    /// A subquery with a row for each key of <see cref="Keys"/>: <c>slot</c> (its index, from 0), <c>id</c>, <c>number1</c>
+    /// and <c>number2</c>.
+    /// </summary>
+    public abstract string KeyRows { get; }
+
+    /// <summary>The parameters of a statement with <see cref="KeyRows"/>.</summary>
+    public abstract (string Name, object Value)[] Keys(IReadOnlyList<QueryKey> keys);
+
     /// <summary>Joins a table by looking up each row that stands before it, whatever the planner estimates.</summary>
     public abstract string LookUp(string table, string alias, string condition);
 

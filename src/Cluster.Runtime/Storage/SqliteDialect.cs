@@ -46,6 +46,12 @@ internal sealed class SqliteDialect : SqlDialect
 
     public override string Rows(string parameter, string column) => $"(SELECT value AS {column} FROM json_each(@{parameter}))";
 
+    public override string KeyRows =>
+        "(SELECT key AS slot, value ->> 0 AS id, value ->> 1 AS number1, value ->> 2 AS number2 FROM json_each(@keys))";
+
+    public override (string Name, object Value)[] Keys(IReadOnlyList<QueryKey> keys) =>
+        [("keys", new JsonArray([.. keys.Select(key => new JsonArray(key.Id, key.Number1, key.Number2))]).ToJsonString())];
+
     public override string LookUp(string table, string alias, string condition) => $"CROSS JOIN {table} {alias} ON {condition}";
 
     public override string JsonElements(string parameter) => $"json_each(@{parameter})";
