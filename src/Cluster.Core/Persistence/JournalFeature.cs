@@ -9,7 +9,10 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("journal", 1, JournalSchema.Statements), new("journal", 2, TagRepair.Statements)];
 
-    public JournalStore Store { get; } = new(node.Store);
+    private readonly TaskCompletionSource _tablesReady = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <remarks>In our own cluster, an actor that starts before the node may be holding up the node's start, so it must not wait.</remarks>
+    public JournalStore Store => field ??= new(node.Store) { TablesReady = node.OwnsCluster ? Task.CompletedTask : _tablesReady.Task };
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
@@ -21,6 +24,12 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
             if (node.System?.Settings.Config.GetString(Key, "off") is not (null or "off") and var mode)
                 yield return $"{Key} is '{mode}', which drops acknowledged events of a persistent actor that returns to a node. Give off.";
         }
+    }
+
+    public override Task BeforeJoiningAsync(NodeContext context)
+    {
+        _tablesReady.TrySetResult();
+        return Task.CompletedTask;
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>

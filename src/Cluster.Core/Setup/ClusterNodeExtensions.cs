@@ -82,6 +82,17 @@ public static class ClusterNodeExtensions
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
     public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka, string? role) => Enable<PresenceFeature>(akka, role);
 
+    /// <summary>
+    /// Adds ActorCluster's journal and snapshot store to an existing cluster. The default plugins stay as they are: an actor
+    /// opts in with the ids of <see cref="Persistence.ClusterPersistence"/>. After <see cref="WithClusterNode"/> it does nothing.
+    /// </summary>
+    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    public static AkkaConfigurationBuilder WithClusterPersistence(this AkkaConfigurationBuilder akka)
+    {
+        CoreFeatures.Of(akka);
+        return akka;
+    }
+
     private static AkkaConfigurationBuilder Enable<T>(AkkaConfigurationBuilder akka, string? role)
         where T : RegionFeature
     {
