@@ -10,6 +10,7 @@ using ActorCluster.Presence;
 using ActorCluster.Sessions;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Controllers;
+using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Storage;
 using Akka.Actor;
 using Akka.Cluster;
@@ -81,6 +82,26 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         void With(AkkaConfigurationBuilder akka) => WithHotel(akka)
             .WithChatRooms().WithPresence().WithConferences().WithJob<Idle>()
             .WithSingletonActor<SingletonActorTests.Tally>("tally", (term, _) => Props.Create(() => new SingletonActorTests.Tally(term.Token, terms)));
+    }
+
+    [Fact]
+    public async Task An_actor_that_opts_in_gets_our_plugins_even_if_it_starts_before_their_tables_exist()
+    {
+        await using var cluster = new StockCluster(output);
+        var scribe = ActorRefs.Nobody as IActorRef;
+        var ann = await cluster.StartAsync(akka => akka
+            .WithActors((system, _) => scribe = system.ActorOf(Scribe.Of("order", Plugin.Ours)))
+            .WithClusterPersistence());
+
+        Assert.Equal(1L, await Scribe.DoAsync(scribe, order => order.Write("paid")));
+        Assert.IsType<SaveSnapshotSuccess>(await Scribe.DoAsync(scribe, order => order.SaveSnapshot("state")));
+
+        var database = new TestStore(StoreLocation.OfFile(cluster.File));
+        Assert.Equal("order", database.Execute("SELECT persistence_id FROM ac_journal JOIN ac_snapshot USING (persistence_id)"));
+        var settings = ann.GetRequiredService<ActorSystem>().Settings.Config.GetConfig("akka.persistence");
+        Assert.Equal("akka.persistence.journal.sql", settings.GetString("journal.plugin"));
+        Assert.Equal(50, settings.GetInt("max-concurrent-recoveries"));
+        await StockCluster.ReadyAsync(ann);
     }
 
     [Fact]

@@ -2,123 +2,132 @@ using ActorCluster.Persistence;
 using ActorCluster.Tests.Storage;
 using Akka.Actor;
 using Akka.Actor.Setup;
+using Akka.Event;
 using Akka.Persistence;
-using Akka.Persistence.Journal;
 using Akka.TestKit.Xunit2;
+using Microsoft.Data.Sqlite;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Persistence;
 
-/// <summary>Persistent actors of a program's own, which are written for Akka's journals and know nothing of ours.</summary>
+/// <summary>What our plugins do while the database is slow or unavailable.</summary>
 public sealed class ClusterJournalTests : TestKit
 {
-    private readonly TestStore _store;
+    private readonly Database _database;
 
     public ClusterJournalTests(ITestOutputHelper output)
-        : this(new TestStore(), output)
+        : this(new Database(), output)
     {
     }
 
-    private ClusterJournalTests(TestStore store, ITestOutputHelper output)
-        : base(SetupOf(store), "test", output) => _store = store;
+    private ClusterJournalTests(Database database, ITestOutputHelper output)
+        : base(SetupOf(database), "test", output) => _database = database;
 
     [Fact]
-    public async Task They_find_their_events_and_snapshots_again()
+    public async Task The_next_incarnation_recovers_the_write_that_was_in_flight()
     {
-        var counter = Start();
-        for (var i = 1; i <= 5; i++) await TellAsync(counter, new Add(i, Tag: i % 2 == 0 ? "even" : null), i * (i + 1) / 2);
-        await TellAsync(counter, "save", "saved");
-        await TellAsync(counter, new Add(6, null), 21);
-        await RestartAsync();
-        Assert.Equal(2L, _store.Execute("SELECT count(*) FROM ac_tags WHERE tag = 'even'"));
+        var commit = await HoldWriteAsync("paid");
+        var next = Sys.ActorOf(Scribe.Of("order"));
+        var recovered = Scribe.RecoveredAsync(next);
+        // An actor that started later has been through all its queries.
+        await Scribe.RecoveredAsync(Sys.ActorOf(Scribe.Of("other")));
 
-        async Task RestartAsync()
-        {
-            await WatchAsync(counter);
-            Sys.Stop(counter);
-            await ExpectTerminatedAsync(counter);
-            await TellAsync(Start(), "sum", 21);
-        }
+        commit.SetResult();
+
+        Assert.Equal(["paid"], await recovered);
     }
 
     [Fact]
-    public async Task What_they_delete_is_gone_and_its_numbers_are_never_given_again()
+    public async Task A_write_that_is_abandoned_before_its_commit_is_not_stored()
     {
-        var counter = Start();
-        for (var i = 1; i <= 3; i++) await TellAsync(counter, new Add(1, "all"), i);
-        await TellAsync(counter, "forget", "forgotten");
-        Assert.Equal(1L, _store.Execute("SELECT count(*) FROM ac_journal"));
-        Assert.Equal(0L, _store.Execute("SELECT count(*) FROM ac_tags"));
-        await WatchAsync(counter);
-        Sys.Stop(counter);
-        await ExpectTerminatedAsync(counter);
+        using var stopped = new CancellationTokenSource();
+        var commit = await HoldWriteAsync(new Abandonable(stopped.Token));
 
-        await TellAsync(Start(), new Add(7, null), 7);
-        Assert.Equal(4L, _store.Execute("SELECT max(sequence_number) FROM ac_journal"));
+        await stopped.CancelAsync();
+        commit.SetResult();
+
+        await ExpectMsgAsync<OperationCanceledException>(TestCluster.Patience);
+        Assert.Empty(await Scribe.RecoveredAsync(Sys.ActorOf(Scribe.Of("order"))));
     }
 
     [Fact]
-    public async Task An_event_that_cannot_be_written_is_refused_alone()
+    public async Task The_drivers_error_reaches_the_actor_and_the_plugins_log_nothing()
     {
-        var counter = Start();
-        await TellAsync(counter, new Add(1, null), 1);
-        await TellAsync(counter, new Broken(), "rejected");
-        await TellAsync(counter, new Add(2, null), 3);
+        var persistence = Akka.Persistence.Persistence.Instance.Apply(Sys);
+        var error = new SqliteException("The disk is away.", 10);
+        _database.Reach = () => Task.FromException(error);
+        var errors = CreateTestProbe();
+        Sys.EventStream.Subscribe(errors, typeof(Error));
+
+        persistence.SnapshotStoreFor("").Tell(new SaveSnapshot(new("order", 1, DateTime.UtcNow), "state"), TestActor);
+        Assert.Same(error, (await ExpectMsgAsync<SaveSnapshotFailure>(TestCluster.Patience)).Cause);
+        persistence.SnapshotStoreFor("").Tell(new LoadSnapshot("order", SnapshotSelectionCriteria.Latest, 9), TestActor);
+        Assert.Same(error, (await ExpectMsgAsync<LoadSnapshotFailed>(TestCluster.Patience)).Cause);
+        persistence.JournalFor("").Tell(new ReplayMessages(1, 9, 9, "order", TestActor));
+        Assert.Same(error, (await ExpectMsgAsync<ReplayMessagesFailure>(TestCluster.Patience)).Cause);
+
+        Assert.False(errors.HasMessages);
+    }
+
+    [Fact]
+    public async Task More_actors_recover_at_once_than_Akka_admits_by_default()
+    {
+        var open = new TaskCompletionSource();
+        _database.Reach = () => open.Task;
+
+        // A second query starts only when a full batch waits.
+        var scribes = Enumerable.Range(0, 600).Select(i => Sys.ActorOf(Scribe.Of($"order-{i}"))).ToList();
+        await TestCluster.UntilAsync("two queries run", () => _database.Uses == 2);
+        open.SetResult();
+
+        Assert.All(await Task.WhenAll(scribes.Select(Scribe.RecoveredAsync)), Assert.Empty);
     }
 
     protected override void AfterAll()
     {
         base.AfterAll();
-        _store.Dispose();
+        _database.Store.Dispose();
     }
 
-    private static ActorSystemSetup SetupOf(TestStore store) =>
-        JournalSetup.Setup(store.Address).And(BootstrapSetup.Create()
-            .WithConfig(JournalSetup.Config(store.Address).WithFallback(Rooms.RoomActorTests.Patient).WithFallback(DefaultConfig)));
-
-    private IActorRef Start() => Sys.ActorOf(Props.Create(() => new Counter()));
-
-    private async Task TellAsync(IActorRef counter, object message, object answer)
+    private static ActorSystemSetup SetupOf(Database database)
     {
-        counter.Tell(message, TestActor);
-        Assert.Equal(answer, await ExpectMsgAsync<object>(TimeSpan.FromSeconds(10)));
+        var address = database.Store.Address with { Reach = database.ReachAsync };
+        return JournalSetup.Setup(address).And(BootstrapSetup.Create().WithConfig(JournalSetup.Config(address).WithFallback(DefaultConfig)));
     }
 
-    internal sealed record Add(int By, string? Tag);
-
-    internal sealed class Broken
+    /// <summary>The actor "order" writes an event, whose commit waits for the result. Its answer goes to the test actor.</summary>
+    private async Task<TaskCompletionSource> HoldWriteAsync(object stored)
     {
-        public int By => throw new NotSupportedException("Nobody can read this.");
+        var scribe = Sys.ActorOf(Scribe.Of("order"));
+        await Scribe.RecoveredAsync(scribe);
+        var held = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var commit = new TaskCompletionSource();
+        _database.Reach = () => held.TrySetResult() ? commit.Task : Task.CompletedTask;
+        scribe.Tell((Action<Scribe>)(order => order.Write(stored)), TestActor);
+        await held.Task.WaitAsync(TestCluster.Patience);
+        return commit;
     }
 
-    private sealed class Counter : ReceivePersistentActor
+    private sealed class Abandonable(CancellationToken abandoned) : IMayBeAbandoned
     {
-        private int _sum;
-        private IActorRef _asker = ActorRefs.Nobody;
+        CancellationToken IMayBeAbandoned.Abandoned => abandoned;
+    }
 
-        public Counter()
+    private sealed class Database
+    {
+        private int _uses;
+
+        public TestStore Store { get; } = new();
+
+        /// <summary>Awaited before each query and write.</summary>
+        public Func<Task> Reach { get; set; } = () => Task.CompletedTask;
+
+        public int Uses => Volatile.Read(ref _uses);
+
+        public Task ReachAsync()
         {
-            Recover<Add>(e => _sum += e.By);
-            Recover<SnapshotOffer>(o => _sum = Convert.ToInt32(o.Snapshot, System.Globalization.CultureInfo.InvariantCulture));
-            Command<Add>(add => Persist((object)(add.Tag is null ? add : new Tagged(add, [add.Tag])), _ => Sender.Tell(_sum += add.By)));
-            Command<Broken>(b =>
-            {
-                _asker = Sender;
-                Persist(b, _ => { });
-            });
-            Command<string>(m =>
-            {
-                _asker = Sender;
-                if (m == "sum") Sender.Tell(_sum);
-                else if (m == "save") SaveSnapshot(_sum);
-                else DeleteMessages(long.MaxValue);
-            });
-            Command<SaveSnapshotSuccess>(_ => _asker.Tell("saved"));
-            Command<DeleteMessagesSuccess>(_ => _asker.Tell("forgotten"));
+            Interlocked.Increment(ref _uses);
+            return Reach();
         }
-
-        public override string PersistenceId => "counter";
-
-        protected override void OnPersistRejected(Exception cause, object @event, long sequenceNr) => _asker.Tell("rejected");
     }
 }
