@@ -3,7 +3,10 @@ using System.ServiceProcess;
 
 namespace ActorCluster.Sample;
 
-/// <summary>One service around all lives of the node. The host's own support would report the service stopped each time the node begins anew.</summary>
+/// <summary>
+/// One service for all incarnations of the node. The host's own support would report the service as stopped each time
+/// the node rejoins.
+/// </summary>
 [SupportedOSPlatform("windows")]
 internal sealed class WindowsService(Func<CancellationToken, Task<int>> run) : ServiceBase
 {

@@ -162,7 +162,7 @@ public sealed class TestNode
         _isOver = true;
         _plug.Thaw();
         IHost? told = null;
-        // A life that is being built hears of it once it is there.
+        // An incarnation that is still being built is told once it exists.
         await TestCluster.UntilAsync<bool>($"{Name} ends", async () =>
         {
             if (Ended.IsCompleted || told == _host) return Ended.IsCompleted;
@@ -201,7 +201,8 @@ public sealed class TestNode
             if (sends || receives) await remote.Transport.ManagementCommand(new SetThrottle(address, Way(sends, receives), Unthrottled.Instance)).ConfigureAwait(false);
             if (!sends || !receives) await remote.Transport.ManagementCommand(new SetThrottle(address, Way(!sends, !receives), Blackhole.Instance)).ConfigureAwait(false);
         }));
-        await Task.WhenAny(set, system.WhenTerminated).ConfigureAwait(false); // The next life sets them at its start.
+        // The next incarnation sets them at its start.
+        await Task.WhenAny(set, system.WhenTerminated).ConfigureAwait(false);
 
         static Direction Way(bool send, bool receive) => send && receive ? Direction.Both : send ? Direction.Send : Direction.Receive;
     }

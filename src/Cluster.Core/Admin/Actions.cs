@@ -50,7 +50,8 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
 
     public static string WordsFor(IEnumerable<KeyValuePair<string, string?>> changes) => string.Join(", ", changes.Select(c => c.Value is null ? $"reset {c.Key}" : $"set {c.Key}={c.Value}"));
 
-    private Incarnation Member(Asked asked, string name) => Snapshot.Members.LastOrDefault(row => row.Name.Equals(asked.Needed(name), StringComparison.OrdinalIgnoreCase))
+    private Incarnation Member(Asked asked, string name) =>
+        Snapshot.Members.LastOrDefault(row => row.Name.Equals(asked.Needed(name), StringComparison.OrdinalIgnoreCase))
         ?? throw new ArgumentException($"{asked[name]} is no live member; members are {string.Join(", ", Snapshot.Members.Select(row => row.Name).DefaultIfEmpty("none"))}.");
 
     private Deed Drain(string name, TimeSpan? within) => (within is null ? $"undrain {name}" : $"drain {name} within {within}", async () =>
@@ -100,7 +101,8 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
     {
         var after = await node.AdminLine.TransactAsync(db => new SettingTable(node.Store, db).OrderAsync(changes)).ConfigureAwait(false);
         node.Membership?.Wake();
-        var strangers = string.Join(", ", after.Options.NodeNames.Except(Snapshot.Members.Select(row => row.Name), StringComparer.OrdinalIgnoreCase));
+        var strangers = string.Join(
+            ", ", after.Options.NodeNames.Except(Snapshot.Members.Select(row => row.Name), StringComparer.OrdinalIgnoreCase));
         return new(true, $"{done} The settings have version {after.Version}{(strangers.Length > 0 ? $", and name who is no member now: {strangers}" : "")}.");
     }
 

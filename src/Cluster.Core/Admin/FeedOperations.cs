@@ -52,7 +52,8 @@ internal sealed class FeedOperations(NodeState node)
         return ($"{request} event {id} of feed handler {handler}", () => RequestAsync(request, handler, id));
     }
 
-    private Incarnation? HolderOf(HandlerState handler) => node.Snapshot.Members.FirstOrDefault(incarnation => incarnation.Id == handler.IncarnationId);
+    private Incarnation? HolderOf(HandlerState handler) =>
+        node.Snapshot.Members.FirstOrDefault(incarnation => incarnation.Id == handler.IncarnationId);
 
     /// <summary>Null if the handler runs on a node that takes requests.</summary>
     /// <exception cref="ArgumentException">There is no such handler.</exception>

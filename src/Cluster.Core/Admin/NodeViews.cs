@@ -54,8 +54,10 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         var incarnation = node.Membership.Snapshot.Members.LastOrDefault(row => row.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
         var regions = sources.Diagnostics.Shards!.Latest().Shards.Where(region => region.Node.ToString() == incarnation?.Address).ToList();
         var shards = regions.Sum(region => region.Count);
-        var conferences = (await new MediaRoomTable(node.Store, db).RoomsAsync().ConfigureAwait(false)).Count(room => room.IncarnationId == incarnation?.Id);
-        var jobs = (await new JobTable(node.Store, db).HeldAsync().ConfigureAwait(false)).Count(job => job.IncarnationId == incarnation?.Id);
+        var conferences = (await new MediaRoomTable(node.Store, db).RoomsAsync().ConfigureAwait(false))
+            .Count(room => room.IncarnationId == incarnation?.Id);
+        var jobs = (await new JobTable(node.Store, db).HeldAsync().ConfigureAwait(false))
+            .Count(job => job.IncarnationId == incarnation?.Id);
         return new()
         {
             ["drains"] = incarnation?.FreeBy is not null,
@@ -66,9 +68,10 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         };
     }
 
-    /// <summary>Of each name the life that matters most.</summary>
+    /// <summary>The most relevant incarnation of each node.</summary>
     private static IEnumerable<Incarnation> Incarnations(NodeState node) => (node.Membership?.Snapshot.Incarnations ?? [])
-        .OrderByDescending(row => (row.State == IncarnationState.Up, row.State != IncarnationState.Down, row.Ordinal)).DistinctBy(row => row.Name).OrderBy(row => row.Name, StringComparer.Ordinal);
+        .OrderByDescending(row => (row.State == IncarnationState.Up, row.State != IncarnationState.Down, row.Ordinal))
+        .DistinctBy(row => row.Name).OrderBy(row => row.Name, StringComparer.Ordinal);
 
     private static JsonObject Row(NodeState node, Incarnation incarnation, IEnumerable<Finding> findings) => new()
     {

@@ -19,7 +19,8 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
         var isAll = view is "overview" or "bundle";
         try
         {
-            if ((node.Membership is null ? node.WaitsFor ?? "this node starts" : node.Membership.StoreFault) is { } fault) throw new StoreUnavailableException(fault, null);
+            if ((node.Membership is null ? node.WaitsFor ?? "this node starts" : node.Membership.StoreFault) is { } fault)
+                throw new StoreUnavailableException(fault, null);
             foreach (var part in isAll ? Overview : [view]) Add(await node.AdminLine.ReadAsync(db => new Views(node, sources, db, asked).OfAsync(part)).ConfigureAwait(false));
         }
         catch (StoreUnavailableException away) when (isAll || view == "nodes")
@@ -49,7 +50,8 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
 
     public async Task<Outcome> ActAsync(string who, string action, Asked asked)
     {
-        if (node.Membership is { } membership) await membership.RefreshAsync().ConfigureAwait(false); // It may name a node that has just come.
+        if (node.Membership is { } membership)
+            await membership.RefreshAsync().ConfigureAwait(false); // It may name a node that has just come.
         var (what, act) = actions.Read(action, asked);
         return await audit.RunAsync(who, what, act, outcome => outcome).ConfigureAwait(false);
     }

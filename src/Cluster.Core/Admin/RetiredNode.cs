@@ -16,7 +16,8 @@ internal static class RetiredNode
         if (await db.CountAsync($"SELECT count(*) FROM {incarnations} WHERE lower(name) = lower(@name) AND state <> 'Out'", ("name", name)).ConfigureAwait(false) > 0)
             return new(false, $"{name} is a member. Stop it first.");
 
-        var found = await db.RunAsync($"DELETE FROM {incarnations} WHERE lower(name) = lower(@name) AND state = 'Out'", ("name", name)).ConfigureAwait(false);
+        var found = await db.RunAsync(
+            $"DELETE FROM {incarnations} WHERE lower(name) = lower(@name) AND state = 'Out'", ("name", name)).ConfigureAwait(false);
         found += await db.RunAsync(
             $"UPDATE {store.Table("ac_controller")} SET node = '' WHERE lower(node) = lower(@name)", ("name", name)).ConfigureAwait(false);
         var settings = new SettingTable(store, db);

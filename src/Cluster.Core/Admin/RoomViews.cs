@@ -65,12 +65,14 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
             ["next"] = page.Count > most ? page[most - 1].Conference : "",
         };
 
-        Home HomeOf(MediaRoom room) => new(room.Conference, room.Node, room.IncarnationId, room.Reason, homes.GetValueOrDefault(room.Conference)?.Before ?? "", room.PlacedAt);
+        Home HomeOf(MediaRoom room) =>
+            new(room.Conference, room.Node, room.IncarnationId, room.Reason, homes.GetValueOrDefault(room.Conference)?.Before ?? "", room.PlacedAt);
     }
 
     private bool IsAsked(Home? home) => _node.Length == 0 || (IsThere(home) && home!.Node == _node);
 
-    private bool IsThere(Home? home) => home is not null && node.Membership!.Snapshot.Find(home.IncarnationId) is { State: IncarnationState.Up };
+    private bool IsThere(Home? home) =>
+        home is not null && node.Membership!.Snapshot.Find(home.IncarnationId) is { State: IncarnationState.Up };
 
     private JsonObject With(Home? home, JsonObject row)
     {

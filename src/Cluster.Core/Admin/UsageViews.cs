@@ -19,7 +19,8 @@ internal sealed class UsageViews(NodeState node, StoreSession db)
 
     public async Task<JsonObject> NowAsync()
     {
-        var newest = (await _table.ReadAsync(FreshFor).ConfigureAwait(false)).GroupBy(sample => sample.IncarnationId).ToDictionary(all => all.Key, all => all.Last());
+        var newest = (await _table.ReadAsync(FreshFor).ConfigureAwait(false)).GroupBy(sample => sample.IncarnationId)
+            .ToDictionary(all => all.Key, all => all.Last());
         var backup = await BackupFolder.LastAsync(node.Store, db).ConfigureAwait(false);
         return new()
         {

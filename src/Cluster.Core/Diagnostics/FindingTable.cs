@@ -4,7 +4,7 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>What the doctors of running nodes have found, for whoever has only the store.</summary>
+/// <summary>The findings of running nodes, for a tool that has only the database.</summary>
 internal static class FindingTable
 {
     public const string Name = "ac_finding";
@@ -16,7 +16,7 @@ internal static class FindingTable
     public static IReadOnlyList<string> ReplicaIdentity(StoreAddress store) =>
         store.IsPostgres ? [$"ALTER TABLE {store.Table(Name)} REPLICA IDENTITY FULL"] : [];
 
-    /// <summary>In place of what this life has said before.</summary>
+    /// <summary>Replaces the earlier findings of this incarnation.</summary>
     public static async Task<bool> WriteAsync(StoreSession db, StoreAddress store, long incarnationId, IEnumerable<Finding> findings)
     {
         await db.RunAllAsync(

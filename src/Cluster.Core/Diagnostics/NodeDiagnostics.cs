@@ -9,9 +9,11 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>Examines a node for as long as it lives, says what it finds, and ends a life that nothing else can mend.</summary>
+/// <summary>
+/// Checks a running node, reports its findings, and ends its incarnation if nothing else can fix a fault.
+/// </summary>
 /// <param name="system">Of the node.</param>
-/// <param name="membership">Its life, which is in.</param>
+/// <param name="membership">Its incarnation, which is a member.</param>
 /// <param name="store">Its store.</param>
 /// <param name="ownTypes">Regions that every node has. Those of the program may lack a coordinator for reasons that no new start mends.</param>
 /// <param name="warnings">Those of its features.</param>
@@ -69,7 +71,7 @@ internal sealed class NodeDiagnostics(
     {
         await using var line = new StoreLine(store);
         try { _ofStore = await line.ReadAsync(db => OfStoreAsync(new StoreChecks(db, store))).ConfigureAwait(false); }
-        catch (StoreUnavailableException) { } // The life says so; what was found last stands.
+        catch (StoreUnavailableException) { } // The membership agent reports that. The last findings remain.
         ImmutableArray<Finding> ofNode =
             [.. OfWrites, .. ofRegions, .. warnings().Concat(Logged).Select(Finding.OfSettings)];
         foreach (var news in _ofStore.Concat(ofNode).Except(_found).Where(f => !Logged.Contains(f.Text)))

@@ -33,7 +33,8 @@ internal sealed class RegionChecks(ActorSystem system)
             foreach (var (member, shard) in members.SelectMany((m, i) => states[i]?.Shards.Select(shard => (m, shard)) ?? []))
             {
                 foreach (var entity in shard.EntityIds)
-                    if (!homes.TryAdd(entity, (member.Id, shard.ShardId))) twins.Add(new Twin(type, entity, homes[entity].IncarnationId, member.Id, homes[entity].Shard == shard.ShardId));
+                    if (!homes.TryAdd(entity, (member.Id, shard.ShardId)))
+                        twins.Add(new Twin(type, entity, homes[entity].IncarnationId, member.Id, homes[entity].Shard == shard.ShardId));
             }
         }
         return twins;
@@ -65,6 +66,6 @@ internal sealed class RegionChecks(ActorSystem system)
         catch (AskTimeoutException) { return null; }
     }
 
-    /// <summary>An entity in two lives.</summary>
+    /// <summary>An entity that runs on two incarnations.</summary>
     internal sealed record Twin(string Type, string Entity, long First, long Second, bool IsSameShard);
 }

@@ -35,7 +35,8 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> all, EventWri
     {
         var isWanted = Draining.Any(c => c.Fault is not null) && membership.Snapshot.HasOtherRoomHost(membership.Self.Id);
         var emptyBy = membership.Snapshot.Find(membership.Self.Id)?.DrainBy;
-        if (emptyBy == (isWanted ? null : Drains.ByChecker)) await drains.RequestAsync(node, isWanted ? Drains.ByChecker : null, stop).ConfigureAwait(false);
+        if (emptyBy == (isWanted ? null : Drains.ByChecker))
+            await drains.RequestAsync(node, isWanted ? Drains.ByChecker : null, stop).ConfigureAwait(false);
     }
 
     public Task RunAsync(MembershipAgent membership, Drains drains, Action<string> leave, CancellationToken stop) =>
@@ -54,7 +55,8 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> all, EventWri
 
     private async Task KeepDrainAsync(MembershipAgent membership, Drains drains, CancellationToken stop)
     {
-        for (; Draining.Any(); await Task.Delay(ActEvery, stop).ConfigureAwait(false)) await DrainAsync(membership, drains, stop).ConfigureAwait(false);
+        for (; Draining.Any(); await Task.Delay(ActEvery, stop).ConfigureAwait(false)) await DrainAsync(
+            membership, drains, stop).ConfigureAwait(false);
     }
 
     private void Tell(Checker checker) => chronicle.Tell(ClusterEvent.New(ClusterEvent.Checker, node, Words(checker, checker.Fault)));

@@ -52,7 +52,8 @@ internal sealed class HooksFeature : NodeFeature, IController
         _checkers.DrainAsync(membership, new Drains(_node, TimeProvider.System), context.Stopping);
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
-        context.WhileServing.Start(stop => _checkers.RunAsync(membership, new Drains(_node, TimeProvider.System), context.Restart, stop), context.Log);
+        context.WhileServing.Start(
+            stop => _checkers.RunAsync(membership, new Drains(_node, TimeProvider.System), context.Restart, stop), context.Log);
 
     public override Task StoppedAsync() => _hooks is null || IsSecondStart() ? Task.CompletedTask : _hooks.StopAsync();
 

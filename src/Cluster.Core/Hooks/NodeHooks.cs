@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Hooks;
 
-/// <summary>The hooks of one life. Each start that was tried is followed by its stop.</summary>
+/// <summary>The hooks of one incarnation. Each start that was tried is followed by its stop.</summary>
 internal sealed partial class NodeHooks(HookOptions options, Script script, Action<string> tell, ILogger log)
 {
     private const int Tries = 3;

@@ -60,7 +60,8 @@ internal sealed class JobIntake(StoreLine line, Func<MembershipSnapshot> snapsho
     {
         var (ledger, most) = (new JobTable(line.Store, db), snapshot().Live.Options.Jobs.QueueMax);
         if (!some.TrueForAll(wish => _kinds.Contains(wish.Job.Kind)))
-            _kinds.UnionWith((await new JobKindTable(line.Store, db).ReadAsync(snapshot()).ConfigureAwait(false)).Select(kind => kind.Name));
+            _kinds.UnionWith(
+                (await new JobKindTable(line.Store, db).ReadAsync(snapshot()).ConfigureAwait(false)).Select(kind => kind.Name));
         // Nobody is refused by an estimate.
         if (Stopwatch.GetElapsedTime(_countedAt) >= CountEvery || (_queued <= most && _queued + some.Count > most))
             (_queued, _countedAt) = (await ledger.CountAsync(JobState.Queued).ConfigureAwait(false), Stopwatch.GetTimestamp());

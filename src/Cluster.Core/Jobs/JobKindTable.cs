@@ -9,7 +9,7 @@ internal sealed class JobKindTable(StoreAddress store, StoreSession db)
     private readonly string _kinds = store.Table(JobSchema.Kinds);
     private readonly string _hosts = store.Table(JobSchema.Hosts);
 
-    /// <summary>From now on a life has these, and no others.</summary>
+    /// <summary>Replaces the kinds that an incarnation can run.</summary>
     public Task OfferAsync(long incarnationId, IEnumerable<string> kinds) => db.RunAllAsync(
     [
         new($"DELETE FROM {_hosts} WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')", ("life", incarnationId)),

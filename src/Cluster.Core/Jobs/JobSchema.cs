@@ -11,7 +11,7 @@ internal static class JobSchema
     /// <summary>Kinds that any node has ever had.</summary>
     public const string Kinds = "ac_job_kind";
 
-    /// <summary>Which life has which kind.</summary>
+    /// <summary>Which incarnation can run which kind.</summary>
     public const string Hosts = "ac_job_host";
 
     /// <summary>Up to when each schedule's jobs are queued.</summary>

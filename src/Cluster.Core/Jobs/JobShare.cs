@@ -8,11 +8,11 @@ internal sealed record JobKind(string Name, double MeanMs, IReadOnlyCollection<l
 
 /// <summary>Which jobs a node takes. Nobody hands them out: each asks the ledger, so work goes on while the controller moves.</summary>
 /// <param name="Options">The cluster's.</param>
-/// <param name="Controller">The life that runs the controller; 0 for none.</param>
+/// <param name="Controller">The incarnation that runs the controller; 0 for none.</param>
 /// <param name="OnController">Jobs that run there.</param>
 internal sealed record JobShare(JobOptions Options, long Controller, int OnController)
 {
-    /// <summary>A life takes jobs of this kind while it runs fewer than so many of all kinds.</summary>
+    /// <summary>An incarnation takes jobs of this kind while it runs fewer than this many of all kinds.</summary>
     public int Of(long incarnationId, JobKind kind)
     {
         if (Options.AtOnce == 0 || !kind.Takers.Contains(incarnationId)) return 0;

@@ -7,13 +7,15 @@ namespace ActorCluster.Jobs;
 /// <summary>A job that is to be queued; without a due time it is due now.</summary>
 internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace = "", DateTimeOffset? DueAt = null);
 
-/// <summary>A job that a life has taken.</summary>
+/// <summary>A job that an incarnation has taken.</summary>
 internal sealed record TakenJob(string Kind, JobRun Run, int Failures, string Trace);
 
 /// <summary>An attempt that runs, by the ledger's word.</summary>
 internal sealed record HeldJob(Guid Id, int Attempt, long IncarnationId, bool IsMember, double Progress);
 
-/// <summary>The rows of jobs. Only the life and attempt that a row names can end it, so a job is done once by record.</summary>
+/// <summary>
+/// The rows of jobs. Only the incarnation and attempt that a row names can end it, so a job is recorded as done once.
+/// </summary>
 internal sealed class JobTable(StoreAddress store, StoreSession db)
 {
     /// <summary>A job that so many nodes have died with is taken for the cause.</summary>
@@ -42,7 +44,7 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     public async Task<bool> IsAnyDueAsync(IEnumerable<string> kinds) =>
         (await db.ReadAsync(_ => true, $"SELECT 1 {Due} LIMIT 1", ("kinds", store.Sql.List(kinds))).ConfigureAwait(false)).Count > 0;
 
-    /// <summary>The oldest that are due; none for a life that is out.</summary>
+    /// <summary>Takes the oldest jobs that are due; none for an incarnation that is down.</summary>
     public Task<List<TakenJob>> TakeAsync(Incarnation incarnation, IEnumerable<string> kinds, int most) => db.ReadAsync(
         row => new TakenJob(
             row.GetString(1), new JobRun(Guid.Parse(row.GetString(0)), row.GetString(2)) { Attempt = row.GetInt32(3), DueAt = At(row, 4) }, row.GetInt32(5), row.GetString(6)),
@@ -64,7 +66,10 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
         row => new HeldJob(Guid.Parse(row.GetString(0)), row.GetInt32(1), row.GetInt64(2), row.GetBoolean(3), row.GetDouble(4)),
         $"SELECT id, attempt, life, life IN {_members}, progress FROM {_jobs} WHERE state = 'Running'");
 
-    /// <summary>Jobs of lives that are out get their old place in the queue. From the third loss on each waits by lot, so that one which kills its node is parted from the others.</summary>
+    /// <summary>
+    /// Returns the jobs of downed incarnations to their old place in the queue. From the third loss on, each waits for
+    /// a random time, which separates a job that crashes its node from the others.
+    /// </summary>
     public Task<int> FreeLostAsync() => db.RunAsync($"""
         UPDATE {_jobs} SET losses = losses + 1, said = 'Its node was lost, ' || (losses + 1) || ' of {LossesMax} times.',
             state = CASE WHEN losses + 1 < {LossesMax} THEN 'Queued' ELSE 'Failed' END,

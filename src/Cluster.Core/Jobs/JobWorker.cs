@@ -10,7 +10,7 @@ namespace ActorCluster.Jobs;
 /// <param name="membership">Of this node.</param>
 /// <param name="line">To the ledger.</param>
 /// <param name="kinds">The program's classes, by name.</param>
-/// <param name="controller">The life that runs the controller; 0 for none.</param>
+/// <param name="controller">The incarnation that runs the controller; 0 for none.</param>
 /// <param name="services">The program's.</param>
 /// <param name="meters">Told of each attempt.</param>
 /// <param name="clock">The node's.</param>
@@ -36,7 +36,10 @@ internal sealed partial class JobWorker(
     private long _place;
 
     /// <summary>For the doctor; null for nothing.</summary>
-    public string? Warning => _hung.Count == 0 ? null : $"Jobs on {membership.Self.Name} go on although they were told to stop. Have RunAsync heed its CancellationToken, and restart the node.";
+    public string? Warning =>
+        _hung.Count == 0
+                ? null
+                : $"Jobs on {membership.Self.Name} go on although they were told to stop. Have RunAsync heed its CancellationToken, and restart the node.";
 
     public void Wake()
     {
@@ -90,7 +93,8 @@ internal sealed partial class JobWorker(
         var taken = new List<TakenJob>();
         await line.TransactAsync(async db =>
         {
-            await Ledger(db).EndAsync(membership.Self.Id, ended.Select(a => (a.Key.Id, a.Key.Attempt, a.Ended.Result))).ConfigureAwait(false);
+            await Ledger(db).EndAsync(
+                membership.Self.Id, ended.Select(a => (a.Key.Id, a.Key.Attempt, a.Ended.Result))).ConfigureAwait(false);
             foreach (var some in wanted.Where(some => some.Key > running + taken.Count))
                 taken.AddRange(await Ledger(db).TakeAsync(membership.Self, some, Math.Min(some.Key - running - taken.Count, TurnMax)).ConfigureAwait(false));
         }).ConfigureAwait(false);

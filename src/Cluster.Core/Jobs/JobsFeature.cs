@@ -47,7 +47,8 @@ internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers
     {
         node.Meters.Show("jobs.queued", "job", "Jobs that wait; reported by the controller's node.", () => _scheduler?.Queued ?? 0);
         if (Kinds.Count == 0) return;
-        _worker = new JobWorker(membership, _line, Kinds, () => controllers.NodeControllerIncarnationId, context.Services, node.Meters, node.Clock);
+        _worker = new JobWorker(
+            membership, _line, Kinds, () => controllers.NodeControllerIncarnationId, context.Services, node.Meters, node.Clock);
         context.WhileServing.Start(_worker.RunAsync, context.Log);
     }
 

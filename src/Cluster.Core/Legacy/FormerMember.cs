@@ -1,7 +1,7 @@
 namespace ActorCluster.Legacy;
 
 /// <summary>A node of the former engine that has not been declared down.</summary>
-/// <param name="Inc">Number of its life.</param>
+/// <param name="Inc">The number of its incarnation.</param>
 /// <param name="Name">Its name.</param>
 /// <param name="Lease">Grows each time it renews its lease.</param>
 /// <param name="LeaseAge">Since the last time, by the store's clock.</param>

@@ -18,10 +18,12 @@ internal sealed class NotificationsFeature(NodeState node, ControllerRegistry co
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (_notifier is not null) context.WhileServing.Start(stop => _notifier.WatchStoreAsync(membership, IsFirst, node.Events, stop), context.Log);
+        if (_notifier is not null)
+            context.WhileServing.Start(stop => _notifier.WatchStoreAsync(membership, IsFirst, node.Events, stop), context.Log);
 
         // No controller runs without the database, so the oldest reachable host reports that outage.
         bool IsFirst() =>
-            membership.Snapshot.Members.FirstOrDefault(row => controllers.RowOf(Notifier.Name)?.Hosts.Contains(row.Id) == true && membership.IsReachable(row))?.Id == membership.Self.Id;
+            membership.Snapshot.Members
+                .FirstOrDefault(row => controllers.RowOf(Notifier.Name)?.Hosts.Contains(row.Id) == true && membership.IsReachable(row))?.Id == membership.Self.Id;
     }
 }

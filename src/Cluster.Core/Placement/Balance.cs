@@ -19,15 +19,18 @@ internal static class Balance
     /// <param name="view">What there is.</param>
     /// <param name="policy">Others than the default one may want what looks uneven here: they are left alone.</param>
     /// <param name="staying">Conferences that are left where they are; null for none.</param>
-    public static ImmutableArray<string> Leaving(long incarnationId, PlacementView view, IPlacementPolicy policy, IReadOnlySet<string>? staying = null)
+    public static ImmutableArray<string> Leaving(
+        long incarnationId, PlacementView view, IPlacementPolicy policy, IReadOnlySet<string>? staying = null)
     {
         if (view.Nodes.FirstOrDefault(n => n.IncarnationId == incarnationId) is not { IsUp: true } node) return [];
-        var rooms = view.Rooms.Where(r => r.IncarnationId == incarnationId && staying?.Contains(r.Conference) != true).Select(r => (Room: r, Units: r.UnitsAt(view.Now, node.ReportedAt))).ToList();
+        var rooms = view.Rooms.Where(r => r.IncarnationId == incarnationId && staying?.Contains(r.Conference) != true)
+            .Select(r => (Room: r, Units: r.UnitsAt(view.Now, node.ReportedAt))).ToList();
         if (node.Server != MediaServerState.Serves) return [.. rooms.Select(r => r.Room.Conference)];
         if (policy != WeightedParticipants.Instance) return [];
 
         var load = view.LoadOf(node);
-        var others = view.Nodes.Where(n => n.IncarnationId != incarnationId && n.Obstacle is null).Select(n => (Node: n, Load: view.LoadOf(n))).ToList();
+        var others = view.Nodes.Where(n => n.IncarnationId != incarnationId && n.Obstacle is null)
+            .Select(n => (Node: n, Load: view.LoadOf(n))).ToList();
         var leaving = ImmutableArray.CreateBuilder<string>();
         while (load >= IdleBelow && others.TrueForAll(o => o.Load <= load))
         {

@@ -1,14 +1,15 @@
 namespace ActorCluster.Placement;
 
 /// <summary>A node as placement sees it.</summary>
-/// <param name="IncarnationId">Id of its life.</param>
+/// <param name="IncarnationId">The id of its incarnation.</param>
 /// <param name="Name">Its name.</param>
 /// <param name="Zone">Its zone; empty for none.</param>
 /// <param name="Capacity">1 is a machine of two cores.</param>
 /// <param name="IsUp">It is a member.</param>
 /// <param name="Server">What it said last of its media server.</param>
 /// <param name="ReportedAt">When it said so.</param>
-internal sealed record MediaNode(long IncarnationId, string Name, string Zone, double Capacity, bool IsUp, MediaServerState Server, DateTimeOffset ReportedAt)
+internal sealed record MediaNode(
+    long IncarnationId, string Name, string Zone, double Capacity, bool IsUp, MediaServerState Server, DateTimeOffset ReportedAt)
 {
     /// <summary>At which other nodes reach it.</summary>
     public string Address { get; init; } = "";

@@ -1,7 +1,7 @@
 namespace ActorCluster.Placement;
 
 /// <summary>What a node's media server does now.</summary>
-/// <param name="IncarnationId">The life of the node.</param>
+/// <param name="IncarnationId">The incarnation that reports.</param>
 /// <param name="Server">Whether it takes conferences.</param>
 /// <param name="Conferences">All that it has, with who is there; one that is missing here is empty.</param>
 internal sealed record MediaReport(long IncarnationId, MediaServerState Server, IReadOnlyDictionary<string, MediaUse> Conferences)

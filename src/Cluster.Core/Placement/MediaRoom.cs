@@ -20,7 +20,7 @@ internal sealed record MediaRoom
     /// <summary>Name of the node that it is on.</summary>
     public required string Node { get; init; }
 
-    /// <summary>The life of that node. The room ends with it.</summary>
+    /// <summary>The incarnation of that node. The room ends with it.</summary>
     public required long IncarnationId { get; init; }
 
     /// <summary>People expected.</summary>

@@ -13,7 +13,7 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
     private readonly string _series = store.Table(PlacementSchema.Series);
     private readonly string _incarnations = store.Table("ac_life");
 
-    /// <summary>Lives that are not out, the oldest first.</summary>
+    /// <summary>The incarnations that are not down, the oldest first.</summary>
     public Task<List<MediaNode>> NodesAsync() => db.ReadAsync(
         row => new MediaNode(
             row.GetInt64(0), row.GetString(1), row.GetString(2), row.GetDouble(3), row.GetString(4) == StoredState.Up,
@@ -24,7 +24,7 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
         WHERE l.state <> '{StoredState.Down}' ORDER BY CASE WHEN l.place = 0 THEN 1 ELSE 0 END, l.place, l.id
         """);
 
-    /// <summary>All media rooms, those of lives that are out among them.</summary>
+    /// <summary>All media rooms, including those of incarnations that are down.</summary>
     public Task<List<MediaRoom>> RoomsAsync() => db.ReadAsync(
         Room, $"SELECT conference, node, life, people, reserved, zones, reason, present, opened_at, most_people, most, announced, placed_at FROM {_rooms} ORDER BY placed_at");
 

@@ -45,7 +45,8 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         var rooms = await table.RoomsAsync().ConfigureAwait(false);
         for (var i = 0; i < rooms.Count; i++)
         {
-            if (rooms[i].IncarnationId != report.IncarnationId || report.Server == MediaServerState.None) continue; // A server that is gone sees nobody, and its people need room elsewhere.
+            if (rooms[i].IncarnationId != report.IncarnationId || report.Server == MediaServerState.None)
+                continue; // A server that is gone sees nobody, and its people need room elsewhere.
             var seen = rooms[i].Seen(report.Conferences.GetValueOrDefault(rooms[i].Conference), now);
             if (seen == rooms[i]) continue;
             await table.WriteSeenAsync(seen).ConfigureAwait(false);
@@ -56,7 +57,8 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
 
     public Task ReleaseAsync(string conference, long incarnationId) => RunAsync(async (table, now) =>
     {
-        if ((await table.RoomsAsync().ConfigureAwait(false)).Find(r => r.Conference == conference && r.IncarnationId == incarnationId) is not { } room) return false;
+        if ((await table.RoomsAsync().ConfigureAwait(false)).Find(r => r.Conference == conference && r.IncarnationId == incarnationId) is not { } room)
+            return false;
         await table.DeleteAsync(conference).ConfigureAwait(false);
         if (room.MostPeople == 0) return true; // Nobody came, and nobody will know why.
         await table.DeleteForgottenAsync(now).ConfigureAwait(false);

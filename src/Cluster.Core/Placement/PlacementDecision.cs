@@ -28,7 +28,7 @@ public sealed record PlacementDecision
     /// <summary>All nodes in the order of <c>Cluster:Hosts</c>, then by age.</summary>
     public ImmutableArray<PlacementCandidate> Candidates { get; init; } = [];
 
-    /// <summary>The life of <see cref="Node"/>, of which the conference is now; 0 where there is none.</summary>
+    /// <summary>The incarnation of <see cref="Node"/> that now hosts the conference; 0 if there is none.</summary>
     internal long IncarnationId { get; init; }
 
     /// <summary>Whoever made the conference said how many will come.</summary>

@@ -9,7 +9,7 @@ internal static class PlacementSchema
     /// <summary>One row a conference: where its media room is, what is reserved, what is there.</summary>
     public const string Rooms = "ac_media_room";
 
-    /// <summary>One row a life: what it said last of its media server.</summary>
+    /// <summary>One row for each incarnation, with its last report on its media server.</summary>
     public const string Servers = "ac_media_server";
 
     /// <summary>One row a series of conferences: what they turned out to be.</summary>

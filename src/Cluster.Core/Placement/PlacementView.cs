@@ -4,16 +4,19 @@ namespace ActorCluster.Placement;
 
 /// <summary>All that is weighed, as it is at one moment.</summary>
 /// <param name="Nodes">In the order by which equals are told apart.</param>
-/// <param name="Rooms">Media rooms of all conferences. Those on other lives than <paramref name="Nodes"/> have do not count.</param>
+/// <param name="Rooms">
+/// The media rooms of all conferences. Only those on the incarnations in <paramref name="Nodes"/> count.
+/// </param>
 /// <param name="Links">Between zones.</param>
 /// <param name="Now">The moment.</param>
 internal sealed record PlacementView(ImmutableArray<MediaNode> Nodes, IReadOnlyCollection<MediaRoom> Rooms, ZoneLinks Links, DateTimeOffset Now)
 {
-    /// <summary>Whether a room is still there: it ends with the life of its node, and with the media server.</summary>
+    /// <summary>Whether a room still exists. It ends with its node's incarnation, and with the media server.</summary>
     public bool Has(MediaRoom room) => Nodes.Any(n => n.IncarnationId == room.IncarnationId && n.HasRooms);
 
     /// <summary>Load of a node, 1 being all that it is made for.</summary>
-    public double LoadOf(MediaNode node) => Rooms.Where(r => r.IncarnationId == node.IncarnationId).Sum(r => r.UnitsAt(Now, node.ReportedAt)) / node.Units;
+    public double LoadOf(MediaNode node) =>
+        Rooms.Where(r => r.IncarnationId == node.IncarnationId).Sum(r => r.UnitsAt(Now, node.ReportedAt)) / node.Units;
 
     /// <summary>For a room that is to move: its own node is not wanted, and only <paramref name="to"/> where that is given.</summary>
     public PlacementView Without(MediaRoom room, string? to) =>

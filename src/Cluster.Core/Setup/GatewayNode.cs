@@ -114,5 +114,6 @@ internal sealed class GatewayNode(
     private long PlaceOf(long? incarnationId) => Incarnations.FirstOrDefault(row => row.Id == incarnationId)?.Ordinal ?? 0;
 
     private string NameAt(Akka.Actor.Address address) =>
-        Incarnations.LastOrDefault(row => row.Address == address.ToString() && row.State != IncarnationState.Down)?.Name ?? address.ToString();
+        Incarnations.LastOrDefault(row => row.Address == address.ToString() && row.State != IncarnationState.Down)?.Name
+            ?? address.ToString();
 }

@@ -41,7 +41,8 @@ internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvid
 
     private List<ShardShare> Shares(IImmutableDictionary<IActorRef, IImmutableList<string>> allocations)
     {
-        var pins = (homes is null ? [] : snapshot().Live.Options.Pins).ToLookup(pin => pin.Value, pin => pin.Key, StringComparer.OrdinalIgnoreCase);
+        var pins = (homes is null ? [] : snapshot().Live.Options.Pins)
+            .ToLookup(pin => pin.Value, pin => pin.Key, StringComparer.OrdinalIgnoreCase);
         var (shares, gone) = (new List<ShardShare>(), new List<ShardShare>());
         foreach (var (region, shards) in allocations)
         {

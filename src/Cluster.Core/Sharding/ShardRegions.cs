@@ -66,7 +66,8 @@ internal static class ShardRegions
     }
 
     /// <summary>Spreads the shards of one of our regions over the cluster.</summary>
-    public static PlacedShards NewPlacement(NodeState node, ShardHomes? homes = null) => new(() => node.Snapshot, TimeProvider.System, homes)
+    public static PlacedShards NewPlacement(NodeState node, ShardHomes? homes = null) =>
+        new(() => node.Snapshot, TimeProvider.System, homes)
     {
         RebalanceEvery = node.OwnsCluster ? null : Tuning.GetTimeSpan("akka.cluster.sharding.rebalance-interval"),
     };

@@ -12,10 +12,12 @@ internal static class ExitCodes
     /// <summary>A broken invariant.</summary>
     public const int Invariant = 70;
 
-    /// <summary>Declared out while it lived: start me again.</summary>
+    /// <summary>The node was downed while it was running, and should be restarted.</summary>
     public const int Down = 75;
 
-    /// <summary>Without the store for longer than <c>Cluster:Node:FrozenMax</c>: start me again.</summary>
+    /// <summary>
+    /// The database was unavailable for longer than <c>Cluster:Node:FrozenMax</c>. The node should be restarted.
+    /// </summary>
     public const int StoreMissed = 76;
 
     /// <summary>Another store than before: an operator is needed.</summary>

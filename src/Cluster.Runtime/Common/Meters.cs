@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace ActorCluster.Common;
 
-/// <summary>The instruments of one life of a node.</summary>
+/// <summary>The instruments of one node incarnation.</summary>
 internal sealed class Meters : IDisposable
 {
     private readonly Meter _meter = new(Spans.Name);

@@ -25,7 +25,8 @@ internal sealed class ControllerClient(NodeState node, ControllerRegistry contro
             try
             {
                 if ((await host.Store.ReadAsync().ConfigureAwait(false)).FirstOrDefault(r => r.Name == name) is not { } row) continue;
-                if ((isWritten ? SwitchRule.Outcome(name, to, term, row) : SwitchRule.Decide(plan, to, term, row, node.Membership!.Snapshot, node.CanReach)) is { } end) return end;
+                if ((isWritten ? SwitchRule.Outcome(name, to, term, row) : SwitchRule.Decide(plan, to, term, row, node.Membership!.Snapshot, node.CanReach)) is { } end)
+                    return end;
                 if (isWritten) continue;
                 isWritten = row.Wanted == to || await host.Store.WantAsync(row, to).ConfigureAwait(false);
                 host.Wake();

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>All controllers of this node in this life: one loop looks at the store and lets each take its step.</summary>
+/// <summary>All controllers of this incarnation. One loop reads their rows and lets each take its step.</summary>
 /// <remarks>Thread-safe.</remarks>
 internal sealed class ControllerHost : IAsyncDisposable
 {
@@ -50,9 +50,10 @@ internal sealed class ControllerHost : IAsyncDisposable
     public TimeSpan SwitchWithin => _times.SwitchWithin * 1.2;
 
     /// <summary>This node is a member, and does not leave.</summary>
-    private bool MayHost => _isHosting && !_isLeaving && !_membership.Ended.IsCompleted && _membership.Snapshot.Find(_membership.Self.Id) is { State: IncarnationState.Up };
+    private bool MayHost => _isHosting && !_isLeaving && !_membership.Ended.IsCompleted
+        && _membership.Snapshot.Find(_membership.Self.Id) is { State: IncarnationState.Up };
 
-    /// <summary>For the doctor.</summary>
+    /// <summary>For the diagnostics.</summary>
     public IEnumerable<string> Warnings =>
         from seat in _seats
         join row in Rows on seat.Plan.Name equals row.Name
@@ -125,7 +126,8 @@ internal sealed class ControllerHost : IAsyncDisposable
                 _log.LookFailed(cause);
                 isDone = true;
             }
-            if (isDone) await _wake.WaitAsync(_times.LookEvery * (_membership.Snapshot.Members.Count() > ManyAbove && _seats.All(seat => seat.IsIdle) ? 2 : 1)).ConfigureAwait(false);
+            if (isDone)
+                await _wake.WaitAsync(_times.LookEvery * (_membership.Snapshot.Members.Count() > ManyAbove && _seats.All(seat => seat.IsIdle) ? 2 : 1)).ConfigureAwait(false);
         }
     }
 
@@ -149,7 +151,8 @@ internal sealed class ControllerHost : IAsyncDisposable
     private async Task NoteAsync(StoreAddress store, StoreSession db, ControllerPlan plan, long term, string why)
     {
         var node = _membership.Self.Name;
-        await new HomeTable(store, db, HomeTable.Controller).WriteAsync(new Home(plan.Name, node, _membership.Self.Id, why)).ConfigureAwait(false);
+        await new HomeTable(store, db, HomeTable.Controller)
+            .WriteAsync(new Home(plan.Name, node, _membership.Self.Id, why)).ConfigureAwait(false);
         if (term > 1 && !plan.AlwaysFailsOver)
             await new EventTable(store, db).AddAsync(new($"term-{plan.Name}-{term}", ClusterEvent.Failover, node, $"{plan.Name} runs on {node}: {why}")).ConfigureAwait(false);
     }

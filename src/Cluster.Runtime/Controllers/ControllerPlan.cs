@@ -15,10 +15,12 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
     /// <summary>Also where fail-over is off: somebody must tell of the loss.</summary>
     public bool AlwaysFailsOver { get; init; }
 
-    public SingletonMode ModeIn(MembershipSnapshot snapshot) => Hosts.IsEmpty && Mode == SingletonMode.Sticky ? snapshot.Live.Options.Failover.Mode : Mode;
+    public SingletonMode ModeIn(MembershipSnapshot snapshot) =>
+        Hosts.IsEmpty && Mode == SingletonMode.Sticky ? snapshot.Live.Options.Failover.Mode : Mode;
 
     /// <summary>A host of a lower tier gets it at once, whatever the mode.</summary>
-    public int TierOf(Incarnation incarnation) => !Hosts.IsEmpty ? 0 : incarnation.FreeBy is not null ? 2 : incarnation.Mode == NodeMode.Controller ? 0 : 1;
+    public int TierOf(Incarnation incarnation) =>
+        !Hosts.IsEmpty ? 0 : incarnation.FreeBy is not null ? 2 : incarnation.Mode == NodeMode.Controller ? 0 : 1;
 
     /// <summary>Members that may run it now, the one that should first.</summary>
     public ImmutableArray<Incarnation> Succession(MembershipSnapshot snapshot, ControllerRow row)
@@ -35,11 +37,13 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
     }
 
     /// <summary>Whether it waits for a node that stops in good order.</summary>
-    public bool WaitsAfterStop(MembershipSnapshot snapshot) => !AlwaysFailsOver && snapshot.Live.Options.Failover is not { Enabled: true, AtShutdown: true };
+    public bool WaitsAfterStop(MembershipSnapshot snapshot) =>
+        !AlwaysFailsOver && snapshot.Live.Options.Failover is not { Enabled: true, AtShutdown: true };
 
     /// <summary>Whether others must leave it to the node that had it last, however free it is, unless they are wanted. Nobody waits for a worker while a node is in controller mode.</summary>
     public bool WaitsForItsNode(ControllerRow row, MembershipSnapshot snapshot) =>
-        row.Node.Length > 0 && (row.IncarnationId == 0 ? WaitsAfterStop(snapshot) : !AlwaysFailsOver && !snapshot.Live.Options.Failover.Enabled)
+        row.Node.Length > 0
+            && (row.IncarnationId == 0 ? WaitsAfterStop(snapshot) : !AlwaysFailsOver && !snapshot.Live.Options.Failover.Enabled)
         && (!Hosts.IsEmpty || snapshot.Live.Options.Modes.GetValueOrDefault(row.Node) == NodeMode.Controller || !snapshot.Members.Any(entry => TierOf(entry) == 0));
 
     /// <summary>Why a node gets it, for people.</summary>

@@ -31,18 +31,20 @@ internal static class ControllerRule
     /// <param name="mayBeOld"><see cref="ControllerSight.MayBeOld"/>.</param>
     public static bool IsFree(ControllerRow row, TimeSpan stillFor, MembershipSnapshot snapshot, ControllerTimes times, bool mayBeOld) =>
         stillFor >= times.TakenAfter || (!mayBeOld && row.IncarnationId == 0)
-        // One that was declared out for another reason may live, and have to read it yet.
+        // A holder that was downed for another reason may still be running, and not know it yet.
         || (!mayBeOld && stillFor >= times.DeadAfter && snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } incarnation && DownReasons.IsCrash(incarnation.DownReason));
 
     /// <summary>Where it would be better than here; null for nowhere.</summary>
     public static HostSight? Preferred(ControllerSight sight, SingletonMode mode, ControllerTimes times)
     {
         if (sight.Own is not { } own || sight.Succession.IsEmpty) return null;
-        if (sight.Succession[0].Tier < sight.Succession.FirstOrDefault(h => h.IncarnationId == sight.Self)?.Tier) return own.HeldFor >= times.KnownAfter ? sight.Succession[0] : null;
+        if (sight.Succession[0].Tier < sight.Succession.FirstOrDefault(h => h.IncarnationId == sight.Self)?.Tier)
+            return own.HeldFor >= times.KnownAfter ? sight.Succession[0] : null;
         return mode switch
         {
             // Whoever was chosen by a switch keeps it for as long.
-            SingletonMode.PreferFirst when sight.GivesBack && own.HeldFor >= times.SettledAfter => sight.Succession.TakeWhile(h => h.IncarnationId != sight.Self).FirstOrDefault(h => h.UpFor >= times.SettledAfter),
+            SingletonMode.PreferFirst when sight.GivesBack && own.HeldFor >= times.SettledAfter =>
+                sight.Succession.TakeWhile(h => h.IncarnationId != sight.Self).FirstOrDefault(h => h.UpFor >= times.SettledAfter),
             // One that was there already when this host took over was passed by then.
             SingletonMode.LastOnline when sight.Succession[0] is var last && last.IncarnationId != sight.Self && last.UpFor < own.HeldFor => last,
             _ => null,

@@ -24,7 +24,7 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
 
     public bool IsUnfit => setup.IsUnfit?.Invoke() == true;
 
-    /// <summary>Told the term and the reason when it comes to this life.</summary>
+    /// <summary>Called with the term and the reason when this incarnation takes the controller.</summary>
     public Action<long, string>? Came { get; init; }
 
     /// <summary>Nothing of it runs here.</summary>
@@ -66,7 +66,8 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
                 _work = null;
                 return true;
             case ControllerStep.Prefer:
-                return await store.WantAsync(row, ControllerRule.Preferred(sight, Plan.ModeIn(snapshot), times)!.Name).ConfigureAwait(false);
+                return await store.WantAsync(
+                    row, ControllerRule.Preferred(sight, Plan.ModeIn(snapshot), times)!.Name).ConfigureAwait(false);
             case ControllerStep.Stay:
                 return await store.WantAsync(row, "").ConfigureAwait(false);
             default:
@@ -146,7 +147,7 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
         else
         {
             if (!_work!.Term.IsOver) log.Loses(Plan.Name, row.Token);
-            _work.Lose(); // This life is out, or the row is somebody else's.
+            _work.Lose(); // This incarnation is down, or another one holds the row.
         }
     }
 

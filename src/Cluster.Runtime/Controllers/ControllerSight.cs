@@ -10,7 +10,7 @@ internal sealed record ControllerSight
     /// <summary>The database is another one than when the last term began, and may lack terms that somebody still has.</summary>
     public bool MayBeOld { get; init; }
 
-    /// <summary>This host's life.</summary>
+    /// <summary>The id of this host's incarnation.</summary>
     public required long Self { get; init; }
 
     /// <summary>This host is a member, and does not leave.</summary>
@@ -43,7 +43,7 @@ internal sealed record OwnTerm(long Token, bool HasEnded, bool IsToldToStop, boo
 
 /// <summary>A member that may run it.</summary>
 /// <param name="Name">Of the node.</param>
-/// <param name="IncarnationId">Its life.</param>
+/// <param name="IncarnationId">The id of its incarnation.</param>
 /// <param name="UpFor">For how long this host has seen that it is ready.</param>
 /// <param name="Tier"><see cref="ControllerPlan.TierOf"/>.</param>
 internal sealed record HostSight(string Name, long IncarnationId, TimeSpan UpFor, int Tier = 0);

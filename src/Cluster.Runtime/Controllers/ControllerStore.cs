@@ -5,7 +5,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Controllers;
 
 /// <summary>The rows of <c>ac_controller</c>, and who has which. Each change of a row is one statement that holds only if the row is as it was seen: of two hosts the first wins.</summary>
-/// <remarks>Thread-safe. Has a connection of its own, since decisions about lives may take seconds.</remarks>
+/// <remarks>Thread-safe. It has its own connection, because membership decisions may take seconds.</remarks>
 internal sealed class ControllerStore : IAsyncDisposable
 {
     private readonly StoreLine _line;
@@ -47,20 +47,30 @@ internal sealed class ControllerStore : IAsyncDisposable
         return rows.ToImmutable();
     });
 
-    /// <summary>This life is ready to run a controller, which may be new. False: it says so already, or is no member.</summary>
+    /// <summary>
+    /// Announces that this incarnation can run a controller, which may be new. Returns false if it has done so already,
+    /// or is no member.
+    /// </summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again.</exception>
     public async Task<bool> EnterAsync(string name, long incarnationId)
     {
-        await ChangeAsync($"DELETE FROM {_hosts} WHERE life NOT IN (SELECT id FROM {_incarnations} WHERE state = 'In')").ConfigureAwait(false);
+        await ChangeAsync(
+            $"DELETE FROM {_hosts} WHERE life NOT IN (SELECT id FROM {_incarnations} WHERE state = 'In')").ConfigureAwait(false);
         await ChangeAsync($"INSERT INTO {_rows} VALUES(@name, '', 0, 0, 0, '', '') ON CONFLICT DO NOTHING", ("name", name)).ConfigureAwait(false);
         return await ChangeAsync($"INSERT INTO {_hosts} SELECT @name, @life WHERE {_isMember} ON CONFLICT DO NOTHING", ("name", name), ("life", incarnationId)).ConfigureAwait(false);
     }
 
-    /// <summary>This life runs it no more, once what runs has ended: nobody need wait for it.</summary>
+    /// <summary>
+    /// Announces that this incarnation will not run the controller again, so that no other node waits for it.
+    /// </summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again.</exception>
-    public Task<bool> LeaveAsync(string name, long incarnationId) => ChangeAsync($"DELETE FROM {_hosts} WHERE name = @name AND life = @life", ("name", name), ("life", incarnationId));
+    public Task<bool> LeaveAsync(string name, long incarnationId) =>
+        ChangeAsync($"DELETE FROM {_hosts} WHERE name = @name AND life = @life", ("name", name), ("life", incarnationId));
 
-    /// <summary>Begins the next term with this life as its holder. False: the row has changed since it was seen, or the life is no member.</summary>
+    /// <summary>
+    /// Begins the next term with this incarnation as its holder. Returns false if the row has changed since it was
+    /// read, or the incarnation is no member.
+    /// </summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; the row may be taken.</exception>
     public Task<bool> TakeAsync(ControllerRow seen, string node, long incarnationId) => ChangeAsync(
         $"""
@@ -69,7 +79,7 @@ internal sealed class ControllerStore : IAsyncDisposable
         """,
         ("name", seen.Name), ("token", seen.Token), ("renewal", seen.Renewal), ("next", seen.NextToken(Timeline)), ("timeline", Timeline), ("node", node), ("life", incarnationId));
 
-    /// <summary>The holder goes on. False: it holds the row no more, or was declared out.</summary>
+    /// <summary>Renews the term. Returns false if the holder has lost the row, or was downed.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; the row may be renewed.</exception>
     public Task<bool> RenewAsync(string name, long token, long incarnationId) =>
         ChangeAsync($"UPDATE {_rows} SET renewal = renewal + 1, timeline = @timeline WHERE name = @name AND token = @token AND life = @life AND {_isMember}", ("timeline", Timeline), ("name", name), ("token", token), ("life", incarnationId));

@@ -22,7 +22,7 @@ internal sealed class HomeTable(StoreAddress store, StoreSession db, string kind
         row => new Home(row.GetString(0), row.GetString(1), row.GetInt64(2), row.GetString(3), row.GetString(4), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(5))),
         $"SELECT name, node, life, why, former, since FROM {_table} WHERE kind = @kind", ("kind", kind)).ConfigureAwait(false)).ToDictionary(h => h.Name);
 
-    /// <summary>Nothing changes for what is in that life already.</summary>
+    /// <summary>Nothing changes for a home that is on that incarnation already.</summary>
     public Task WriteAsync(params IEnumerable<Home> homes) => db.RunAllAsync(homes.Select(home => new StoreStatement(
         $"""
         INSERT INTO {_table} AS home VALUES(@kind, @name, @node, @life, @why, '', {store.Sql.NowMs}) ON CONFLICT (kind, name)

@@ -8,7 +8,7 @@ namespace ActorCluster.Leases;
 /// <param name="Lease">Which, and for whom.</param>
 /// <param name="Token">Of this holding.</param>
 /// <param name="AskedAt">Before the statement that renewed it last: the store counts from later.</param>
-/// <param name="Lock">What showed then that this process lives.</param>
+/// <param name="Lock">The lock that showed at that time that this process is running.</param>
 /// <param name="Lost">Told once if it ends without having been given back.</param>
 internal sealed record LeaseHold(LeaseSettings Lease, long Token, long AskedAt, LivenessLock Lock, Action<Exception?>? Lost)
 {
@@ -19,6 +19,9 @@ internal sealed record LeaseHold(LeaseSettings Lease, long Token, long AskedAt, 
 
     private TimeoutSettings Times => Lease.TimeoutSettings;
 
-    /// <summary>How long a row outlasts its life's lock on PostgreSQL, where a process that lives may lose that with its session.</summary>
+    /// <summary>
+    /// How long a row outlasts its holder's lock on PostgreSQL, where a running process may lose the lock with its
+    /// session.
+    /// </summary>
     public static TimeSpan WithoutLock(TimeoutSettings times) => TimeSpan.FromTicks(Math.Min(3 * times.HeartbeatInterval.Ticks, times.HeartbeatTimeout.Ticks));
 }

@@ -28,7 +28,8 @@ internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature
 
         var table = MembershipTable.At(Node.Store, Node.Times);
         var self = Node.NewRow(cluster);
-        var membership = new MembershipAgent(system, table, self, new ExistingClusterJoiner(cluster, table, self), DowningRules.Default, Node.Times, context.Log);
+        var membership = new MembershipAgent(
+            system, table, self, new ExistingClusterJoiner(cluster, table, self), DowningRules.Default, Node.Times, context.Log);
         Action<Address> ignore = static _ => { };
         system.ActorOf(Props.Create(() => new ConnectionFailureListener(membership.Suspect, ignore)), "actorcluster-crash-evidence");
         return membership;

@@ -70,7 +70,8 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
             membership.Wake();
             await Task.Delay(RetryAfter, context.Stopping).ConfigureAwait(false);
         }
-        foreach (var difference in membership.Snapshot.Live.DifferencesTo(own)) context.Log.Differs(difference.Key, difference.Here, difference.Cluster);
+        foreach (var difference in membership.Snapshot.Live.DifferencesTo(own))
+            context.Log.Differs(difference.Key, difference.Here, difference.Cluster);
         HasSharedSettings = true;
 
         LiveSettings WithOwn(LiveSettings settings) => settings.Joined(membership.Snapshot.Cluster, membership.Self.Name, own);

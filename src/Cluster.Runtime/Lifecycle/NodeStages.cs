@@ -168,7 +168,8 @@ internal sealed class NodeStages
         var since = Stopwatch.GetTimestamp();
         foreach (var feature in _features)
         {
-            while (!membership.Ended.IsCompleted && !_node.IsStopping && !IsToldToStop && await feature.ProbeAsync().ConfigureAwait(false) is { } failure)
+            while (!membership.Ended.IsCompleted && !_node.IsStopping && !IsToldToStop
+                && await feature.ProbeAsync().ConfigureAwait(false) is { } failure)
             {
                 if (failure.IsOfTheDatabase || membership.StoreFault is not null) since = Stopwatch.GetTimestamp();
                 if (!_node.OwnsCluster) context.Waits(failure.Reason); // The application's node is not ours to restart.

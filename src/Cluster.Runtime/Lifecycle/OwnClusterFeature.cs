@@ -67,15 +67,19 @@ internal sealed class OwnClusterFeature : MembershipFeature
 
         var table = MembershipTable.At(Node.Store, Node.Times);
         var self = Node.NewRow(cluster);
-        var original = Node.Origin!.HasMoved ? new OriginalClusterWait(address => Ways.Transport!.Dialler.ReachesAsync(Address.Parse(address))) : null;
+        var original = Node.Origin!.HasMoved
+            ? new OriginalClusterWait(address => Ways.Transport!.Dialler.ReachesAsync(Address.Parse(address)))
+            : null;
         var joining = new OwnClusterJoiner(system, cluster, table, self, Rules.Shared(Downing), _secret.Fingerprints, Node.Options, Task.WhenAll(context.WarmUps), original);
-        return Task.FromResult(new MembershipAgent(system, table, self, joining, Rules, Node.Times, context.Log) { AdmitsOnlyRegistered = true });
+        return Task.FromResult(
+            new MembershipAgent(system, table, self, joining, Rules, Node.Times, context.Log) { AdmitsOnlyRegistered = true });
     }
 
     public override void Joining(NodeContext context, MembershipAgent membership)
     {
         base.Joining(context, membership);
-        context.System.ActorOf(Props.Create(() => new ConnectionFailureListener(membership.Suspect, membership.QuarantinedBy)), "crash-evidence");
+        context.System.ActorOf(
+            Props.Create(() => new ConnectionFailureListener(membership.Suspect, membership.QuarantinedBy)), "crash-evidence");
         context.System.ActorOf(Props.Create<RemovalEcho>(), "removal-echo");
         DatabaseCopyCheck.Serve(context.System, () =>
         {

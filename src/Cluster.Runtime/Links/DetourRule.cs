@@ -12,7 +12,7 @@ internal static class DetourRule
 
     /// <param name="snapshot">The rows.</param>
     /// <param name="self">Who asks.</param>
-    /// <param name="broken">Lives that it does not reach directly.</param>
+    /// <param name="broken">The incarnations that it does not reach directly.</param>
     /// <param name="turn">Each asks the next few.</param>
     public static IEnumerable<Incarnation> Helpers(MembershipSnapshot snapshot, long self, IReadOnlyCollection<long> broken, long turn)
     {

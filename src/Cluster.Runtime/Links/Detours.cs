@@ -11,7 +11,8 @@ namespace ActorCluster.Links;
 
 /// <summary>Leads the link to a member through a third one while it cannot be reached directly. Where that fails, nothing changes for the resolver.</summary>
 /// <remarks>Thread-safe.</remarks>
-internal sealed partial class Detours(MembershipAgent membership, LinkWays ways, LinkTransport transport, TimeSpan heartbeat, Action<ClusterEvent> tell, ILogger log)
+internal sealed partial class Detours(
+    MembershipAgent membership, LinkWays ways, LinkTransport transport, TimeSpan heartbeat, Action<ClusterEvent> tell, ILogger log)
 {
     /// <summary>The way back costs a pause too, so a link must be good for so many looks on end.</summary>
     private const int MendedAfter = 10;
@@ -24,12 +25,12 @@ internal sealed partial class Detours(MembershipAgent membership, LinkWays ways,
     public ImmutableArray<BrokenLinkLine> Status =>
         [.. _detours.Values.OrderBy(d => d.To.Ordinal).Select(d => new BrokenLinkLine(membership.Self.Name, d.To.Name, Stopwatch.GetElapsedTime(d.Since).TotalSeconds, d.Through.Name))];
 
-    /// <summary>For the doctor.</summary>
+    /// <summary>For the diagnostics.</summary>
     public IEnumerable<string> Warnings => _detours.Values.Select(TextOf);
 
     public async Task RunAsync(CancellationToken stop)
     {
-        await Task.Delay(4 * heartbeat, stop).ConfigureAwait(false); // Whoever starts hears nobody yet.
+        await Task.Delay(4 * heartbeat, stop).ConfigureAwait(false); // A starting node reaches no member yet.
         for (var turn = 0L; !membership.Ended.IsCompleted; turn++)
         {
             await LookAsync(membership.Snapshot, turn).WaitAsync(stop).ConfigureAwait(false);
@@ -40,16 +41,20 @@ internal sealed partial class Detours(MembershipAgent membership, LinkWays ways,
     private async Task LookAsync(MembershipSnapshot snapshot, long turn)
     {
         foreach (var gone in _detours.Values.Where(d => !IsIn(d.To) || !IsIn(d.Through))) End(gone);
-        var doubted = snapshot.Members.Where(row => _detours.ContainsKey(row.Id) || !membership.IsReachable(row)).Select(row => (Incarnation: row, Knock: transport.Dialler.ReachesAsync(At(row)))).ToList();
+        var doubted = snapshot.Members.Where(row => _detours.ContainsKey(row.Id) || !membership.IsReachable(row))
+            .Select(row => (Incarnation: row, Knock: transport.Dialler.ReachesAsync(At(row)))).ToList();
         await ((Task)Task.WhenAll(doubted.Select(d => d.Knock))).WaitAsync(AnswersWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var broken = doubted.Where(d => !HasAnswered(d.Knock)).Select(d => d.Incarnation.Id).ToList();
         foreach (var detour in _detours.Values) Count(detour, isGood: !broken.Contains(detour.To.Id));
         var helpers = DetourRule.Helpers(snapshot, membership.Self.Id, broken, turn).ToList();
         await Task.WhenAll(doubted.Where(d => broken.Contains(d.Incarnation.Id) && !membership.IsReachable(d.Incarnation)).Select(async d =>
         {
-            if (_detours.TryGetValue(d.Incarnation.Id, out var known) && await FindAsync(d.Incarnation, [known.Through]).ConfigureAwait(false) is not null) return;
+            if (_detours.TryGetValue(d.Incarnation.Id, out var known)
+                && await FindAsync(d.Incarnation, [known.Through]).ConfigureAwait(false) is not null)
+                return;
             // A node that is short of CPU may only have been late to see the answer.
-            if (await FindAsync(d.Incarnation, helpers).ConfigureAwait(false) is { } through && !HasAnswered(d.Knock)) Begin(d.Incarnation, through);
+            if (await FindAsync(d.Incarnation, helpers).ConfigureAwait(false) is { } through && !HasAnswered(d.Knock))
+                Begin(d.Incarnation, through);
         })).ConfigureAwait(false);
 
         bool IsIn(Incarnation other) => snapshot.Find(other.Id) is { State: IncarnationState.Up };
@@ -99,7 +104,8 @@ internal sealed partial class Detours(MembershipAgent membership, LinkWays ways,
         foreach (var link in transport.Links.Where(l => l.IsDetour && Leads(l, detour.To))) link.HangUp();
     }
 
-    private string TextOf(Detour detour) => $"{membership.Self.Name} reaches {detour.To.Name} only through {detour.Through.Name}. Fix the network between the two before you stop that node.";
+    private string TextOf(Detour detour) =>
+        $"{membership.Self.Name} reaches {detour.To.Name} only through {detour.Through.Name}. Fix the network between the two before you stop that node.";
 
     private static bool Leads(Link link, Incarnation to) => LinkWays.KeyOf(link.RemoteAddress) == LinkWays.KeyOf(At(to));
 

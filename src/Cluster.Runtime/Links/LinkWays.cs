@@ -22,7 +22,8 @@ internal sealed class LinkWays(ClusterSecret secret, Func<IEnumerable<Incarnatio
     public static string KeyOf(Address address) => $"{address.Host}:{address.Port}";
 
     /// <summary>Null where no member listens there, or this node is none.</summary>
-    public Incarnation? MemberAt(string key) => fellows().FirstOrDefault(row => row.State == IncarnationState.Up && KeyOf(Address.Parse(row.Address)) == key);
+    public Incarnation? MemberAt(string key) =>
+        fellows().FirstOrDefault(row => row.State == IncarnationState.Up && KeyOf(Address.Parse(row.Address)) == key);
 
     public void Missed(Incarnation member) => suspect(Address.Parse(member.Address));
 

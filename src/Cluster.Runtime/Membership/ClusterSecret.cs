@@ -8,11 +8,18 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Membership;
 
-/// <summary>What nodes derive from <c>Cluster:Secret</c>: the certificate of their links, and a mark by which they see that they have the same.</summary>
-/// <remarks>Every node makes the same key pair out of the same secret, so a link is good exactly if both ends show it. Two secrets while one is rotated: the first is shown, both are taken.</remarks>
+/// <summary>
+/// What nodes derive from <c>Cluster:Secret</c>: the certificate of their links, and a fingerprint by which they
+/// compare secrets.
+/// </summary>
+/// <remarks>
+/// Every node derives the same key pair from the same secret, so a link is trusted exactly if both ends present it.
+/// During a rotation there are two secrets: the first is presented, and both are accepted.
+/// </remarks>
 internal sealed class ClusterSecret
 {
-    private const int Rounds = 200_000; // Whoever connects sees what comes of it, and may guess at a short secret.
+    // Anyone who connects sees the public key, and could try to guess a short secret.
+    private const int Rounds = 200_000;
 
     private static ClusterSecret? s_last;
 
@@ -28,32 +35,37 @@ internal sealed class ClusterSecret
         keys.ForEach(key => key.Dispose());
     }
 
-    /// <summary>One for each secret, in order; they tell nobody the secret.</summary>
+    /// <summary>One for each secret, in order. They do not reveal the secret.</summary>
     public ImmutableArray<string> Fingerprints { get; }
 
-    /// <summary>Shown to other nodes.</summary>
+    /// <summary>Presented to other nodes.</summary>
     public X509Certificate2 Certificate { get; }
 
-    /// <summary>Deriving is slow on purpose, and a node that begins anew has done it before.</summary>
-    public static ClusterSecret Of(ImmutableArray<string> secrets) => s_last = s_last is { } last && last._secrets.SequenceEqual(secrets) ? last : new(secrets);
+    /// <summary>Derivation is slow on purpose, so a node that restarts reuses the last result.</summary>
+    public static ClusterSecret Of(ImmutableArray<string> secrets) =>
+        s_last = s_last is { } last && last._secrets.SequenceEqual(secrets) ? last : new(secrets);
 
-    /// <summary>Made by a node that knows one of the secrets.</summary>
+    /// <summary>Whether the certificate was made by a node that knows one of the secrets.</summary>
     public bool IsOurs(X509Certificate2? certificate) =>
-        certificate?.PublicKey.ExportSubjectPublicKeyInfo() is { } shown && _keys.Any(key => CryptographicOperations.FixedTimeEquals(key, shown));
+        certificate?.PublicKey.ExportSubjectPublicKeyInfo() is { } shown
+            && _keys.Any(key => CryptographicOperations.FixedTimeEquals(key, shown));
 
     private static X509Certificate2 Certify(ECDsa key, X509KeyStorageFlags storage)
     {
         var request = new CertificateRequest("CN=ActorCluster node", key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")], critical: false));
-        // Only the key counts, so clocks do not.
+        request.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")], critical: false));
+        // Only the key is checked, so the certificate is valid whatever the clocks say.
         using var made = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, new DateTimeOffset(9999, 1, 1, 0, 0, 0, TimeSpan.Zero));
         return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pfx), null, storage);
     }
 
     private static ECDsa KeyOf(string secret)
     {
-        // A number from 1 to the curve's order less one; 16 bytes more than needed make all as likely.
-        var order = BigInteger.Parse("00ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551", NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+        // A number from 1 to the curve's order minus one. The 16 extra bytes remove the modulo bias.
+        var order = BigInteger.Parse(
+            "00ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551",
+            NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
         var drawn = new BigInteger(Derive(secret, "actorcluster link key v1", 48), isUnsigned: true, isBigEndian: true);
         var number = (drawn % (order - 1)) + 1;
         var d = new byte[32];
@@ -63,5 +75,6 @@ internal sealed class ClusterSecret
     }
 
     private static byte[] Derive(string secret, string purpose, int length) =>
-        Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(secret), Encoding.ASCII.GetBytes(purpose), Rounds, HashAlgorithmName.SHA256, length);
+        Rfc2898DeriveBytes.Pbkdf2(
+            Encoding.UTF8.GetBytes(secret), Encoding.ASCII.GetBytes(purpose), Rounds, HashAlgorithmName.SHA256, length);
 }

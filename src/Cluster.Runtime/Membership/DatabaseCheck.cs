@@ -23,7 +23,8 @@ internal sealed class DatabaseCheck(StoreAddress store, KnownStore? known) : IPr
             throw new ClusterStartException($"A restore into {place} has not come to its end. Drop that schema, and restore again.");
         if (!await Migrations.ExistsAsync(db, store, "ac_cluster").ConfigureAwait(false)) return;
 
-        var version = await db.CountAsync($"SELECT coalesce(max(schema_version), 1) FROM {store.Table("ac_cluster")}").ConfigureAwait(false);
+        var version = await db.CountAsync(
+            $"SELECT coalesce(max(schema_version), 1) FROM {store.Table("ac_cluster")}").ConfigureAwait(false);
         if (version <= NodeSchema.Version) return;
         throw new ClusterStartException(
             $"{place} has schema version {version}; this build knows up to {NodeSchema.Version}. " +

@@ -4,8 +4,10 @@ using Akka.Actor;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Asks members whether their database has this node's row. If it has not, this node is on a copy. Thread-safe.</summary>
-/// <remarks>Nodes of 54aa57a do not answer; a node never joins them either unless their heartbeats move in its own database.</remarks>
+/// <summary>
+/// Asks members whether their database has this node's row. If not, this node runs on a copy. Thread-safe.
+/// </summary>
+/// <remarks>Nodes of 0.2.0 do not answer. A node joins them only if their heartbeats arrive in its own database.</remarks>
 internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
 {
     private const string ActorName = "admission";
@@ -15,10 +17,11 @@ internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
 
     private readonly ConcurrentDictionary<long, Task<object>> _answers = new();
 
-    /// <summary>Lets a member answer.</summary>
-    /// <param name="system">The member's.</param>
-    /// <param name="read">Reads its database now.</param>
-    public static void Serve(ActorSystem system, Func<Task<MembershipSnapshot>> read) => system.ActorOf(Props.Create(() => new Responder(read)), ActorName);
+    /// <summary>Starts the actor that answers on a member.</summary>
+    /// <param name="system">The member's actor system.</param>
+    /// <param name="read">Reads the member's membership table.</param>
+    public static void Serve(ActorSystem system, Func<Task<MembershipSnapshot>> read) =>
+        system.ActorOf(Props.Create(() => new Responder(read)), ActorName);
 
     /// <summary>True once the member has said that it does not know this node. Asks again until it has an answer.</summary>
     public bool IsUnknownTo(Incarnation member)
@@ -26,7 +29,8 @@ internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
         if (!_answers.TryGetValue(member.Id, out var answer) || answer is { IsCompleted: true, IsCompletedSuccessfully: false })
         {
             var question = $"{member.Id} {self.Id}";
-            answer = _answers[member.Id] = system.ActorSelection($"{member.Address}/user/{ActorName}").Ask<object>(question, AnswersWithin);
+            answer = _answers[member.Id] = system.ActorSelection($"{member.Address}/user/{ActorName}")
+                .Ask<object>(question, AnswersWithin);
         }
 
         return answer is { IsCompletedSuccessfully: true, Result: Unknown };

@@ -15,7 +15,9 @@ internal sealed class ExistingClusterJoiner(Cluster cluster, MembershipTable tab
 
     public string? WaitsFor => _waitsFor;
 
-    /// <summary>The reasons for which a row may be marked as gone without overruling the application's split-brain resolver.</summary>
+    /// <summary>
+    /// The reasons for which a row may be marked as down without overruling the application's split-brain resolver.
+    /// </summary>
     /// <param name="reasons">What a node that runs its own cluster would try.</param>
     /// <param name="isMember">Akka.Cluster still counts the row's node as a member.</param>
     public static ImmutableArray<DownReason> Allowed(ImmutableArray<DownReason> reasons, bool isMember) =>
@@ -32,15 +34,19 @@ internal sealed class ExistingClusterJoiner(Cluster cluster, MembershipTable tab
             if (!snapshot.Members.Any())
             {
                 await table.BootstrapAsync(Guid.NewGuid().ToString("n"), "", "").ConfigureAwait(false);
-                return default; // The next read shows who was first.
+                return default; // The next read shows which node was first.
             }
-            if (snapshot.Members.FirstOrDefault(incarnation => !IsMember(cluster, incarnation)) is { } other) return WaitFor(other, snapshot, monitor, now);
+            if (snapshot.Members.FirstOrDefault(incarnation => !IsMember(cluster, incarnation)) is { } other)
+                return WaitFor(other, snapshot, monitor, now);
         }
         _waitsFor = null;
         return new JoinOutcome(IsMember: await table.EnterAsync(snapshot.Cluster, "").ConfigureAwait(false));
     }
 
-    /// <summary>A row whose heartbeat stands still is removed within seconds. One that moves belongs to another cluster.</summary>
+    /// <summary>
+    /// A row whose heartbeat has stopped is marked as down within seconds. One with a heartbeat belongs to another
+    /// cluster.
+    /// </summary>
     private JoinOutcome WaitFor(Incarnation other, MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now)
     {
         if (!monitor.HasHeartbeat(other)) return Wait($"the row of {other.Name}, which is no member, has not expired yet", now);

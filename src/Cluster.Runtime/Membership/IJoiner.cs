@@ -2,22 +2,22 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Membership;
 
-/// <summary>A way by which a life becomes a member by the store's word.</summary>
+/// <summary>Makes an incarnation a member in the membership table. Each hosting mode has its own.</summary>
 internal interface IJoiner
 {
-    /// <summary>What it waits for; null for nothing. Thread-safe.</summary>
+    /// <summary>What the join waits for; null if it does not wait. Thread-safe.</summary>
     string? WaitsFor { get; }
 
     /// <summary>While true, this node downs nobody: it is still finding out whether its rows are those of a running cluster.</summary>
     bool SuspendsDowning(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now) => false;
 
-    /// <summary>One step.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; the step is to be repeated.</exception>
+    /// <summary>Takes the next step of the join.</summary>
+    /// <exception cref="StoreUnavailableException">The database is unavailable; retry the step.</exception>
     Task<JoinOutcome> NextAsync(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now);
 }
 
-/// <summary>What came of a step.</summary>
+/// <summary>The result of a step.</summary>
 /// <param name="IsMember">This node is a member.</param>
-/// <param name="End">It cannot become one in this life.</param>
-/// <param name="WaitReason">What it waits for since now.</param>
+/// <param name="End">Set if this incarnation cannot become a member.</param>
+/// <param name="WaitReason">A new reason for waiting, to be logged.</param>
 internal readonly record struct JoinOutcome(bool IsMember = false, NodeEnd? End = null, string? WaitReason = null);

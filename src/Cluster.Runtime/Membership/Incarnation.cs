@@ -5,29 +5,34 @@ using Akka.Cluster;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Where a life stands.</summary>
+/// <summary>The state of an incarnation. <see cref="StoredState"/> has the stored values.</summary>
 internal enum IncarnationState
 {
     /// <summary>It looks for the cluster.</summary>
     Starting,
 
-    /// <summary>It makes a new cluster, of which it is the first.</summary>
+    /// <summary>It bootstraps a new cluster, as its first member.</summary>
     Bootstrapping,
 
     /// <summary>It is a member.</summary>
     Up,
 
-    /// <summary>It has ended, or must: nobody comes back from here.</summary>
+    /// <summary>It has left or was downed, and must stop. This state is final.</summary>
     Down,
 }
 
-/// <summary>One start of a node, as its row in the store has it. A verdict on one never touches the next.</summary>
+/// <summary>
+/// One run of a node, as its row in the membership table (<c>ac_life</c>) describes it. Downing an incarnation never
+/// affects the node's next one.
+/// </summary>
 internal sealed record Incarnation
 {
-    /// <summary>Among its <see cref="Roles"/>, and no role of its actor system: it has <c>Cluster:Node:DisableLan</c>.</summary>
+    /// <summary>
+    /// Marks a node with <c>Cluster:Node:DisableLan</c> in <see cref="Roles"/>. It is not a role of the actor system.
+    /// </summary>
     public const string NoLan = "no-lan";
 
-    /// <summary>Random, and the number of the lock that ends with its process.</summary>
+    /// <summary>A random number. It is also the key of the lock that is released when the process ends.</summary>
     public required long Id { get; init; }
 
     public required string Name { get; init; }
@@ -35,13 +40,13 @@ internal sealed record Incarnation
     /// <summary>Address of its actor system, as <c>akka.ssl.tcp://collab@127.0.0.1:8091</c>.</summary>
     public required string Address { get; init; }
 
-    /// <summary>Tells the actor systems of one address apart.</summary>
+    /// <summary>Distinguishes actor systems that had the same address.</summary>
     public required int Uid { get; init; }
 
-    /// <summary>Where clients reach it; empty for nowhere.</summary>
+    /// <summary>Where clients reach it; empty if they do not.</summary>
     public string Url { get; init; } = "";
 
-    /// <summary>For people.</summary>
+    /// <summary>A text for operators.</summary>
     public string Description { get; init; } = "";
 
     /// <summary>Separated by commas.</summary>
@@ -51,32 +56,34 @@ internal sealed record Incarnation
 
     public double Capacity { get; init; } = 1;
 
-    /// <summary>Id of the cluster that it is in or makes; empty before.</summary>
+    /// <summary>The id of the cluster that it belongs to or bootstraps; empty before that.</summary>
     public string Cluster { get; init; } = "";
 
-    /// <summary>Changes each second while it lives. Only whether it changes says something.</summary>
+    /// <summary>The database heartbeat (column <c>pulse</c>). It changes every second; its value has no meaning.</summary>
     public long Heartbeat { get; init; }
 
     public IncarnationState State { get; init; }
 
-    /// <summary>Place in the order in which lives came in: the oldest has the lowest; 0 before.</summary>
+    /// <summary>
+    /// The position of its joining or downing among all such changes, so the oldest member has the lowest; 0 before.
+    /// </summary>
     public long Ordinal { get; init; }
 
-    /// <summary>An operator wants it without rooms by then; null: nobody does.</summary>
+    /// <summary>The deadline of a drain request; null if there is none.</summary>
     public DateTimeOffset? DrainBy { get; init; }
 
-    /// <summary>By the cluster's settings.</summary>
+    /// <summary>From the cluster's settings.</summary>
     public NodeMode Mode { get; init; }
 
-    /// <summary>By when it should carry nothing, since it drains or is a front end; null: it takes its share.</summary>
+    /// <summary>When it should host nothing, because it drains or is a front end; null if it takes its share.</summary>
     public DateTimeOffset? FreeBy => Mode == NodeMode.FrontEnd ? DateTimeOffset.UnixEpoch : DrainBy;
 
-    /// <summary>Why it is out; empty before.</summary>
+    /// <summary>Why it is down (column <c>why</c>, see <see cref="DownReasons"/>); empty before that.</summary>
     public string DownReason { get; init; } = "";
 
     public static long NewId() => BitConverter.ToInt64(RandomNumberGenerator.GetBytes(8)) & long.MaxValue;
 
-    /// <summary>A new one, of this actor system.</summary>
+    /// <summary>A new incarnation for this actor system.</summary>
     public static Incarnation Of(Cluster cluster, string name) => new()
     {
         Id = NewId(),
@@ -86,7 +93,10 @@ internal sealed record Incarnation
         Roles = string.Join(',', cluster.SelfRoles.Order(StringComparer.Ordinal)),
     };
 
-    /// <summary>With what a node announces of itself. Capabilities travel among the roles, where older releases pass over them.</summary>
+    /// <summary>
+    /// Adds what a node announces about itself. Capabilities are stored among the roles, where older releases ignore
+    /// them.
+    /// </summary>
     public Incarnation With(RuntimeOptions options, IEnumerable<string> capabilities) => this with
     {
         Url = options.Node is { DisableLan: true, IsListed: false, Clients.Length: > 0 }
@@ -99,7 +109,8 @@ internal sealed record Incarnation
 
     /// <inheritdoc cref="ChatNode.ListenUrl" />
     public string ListenUrl() =>
-        CommaList.Split(Roles).FirstOrDefault(role => role.StartsWith(ChatNode.ListensAt, StringComparison.Ordinal))?[ChatNode.ListensAt.Length..] ?? "";
+        CommaList.Split(Roles)
+            .FirstOrDefault(role => role.StartsWith(ChatNode.ListensAt, StringComparison.Ordinal))?[ChatNode.ListensAt.Length..] ?? "";
 
     public bool Is(UniqueAddress member) => member.Uid == Uid && member.Address.ToString() == Address;
 

@@ -1,31 +1,33 @@
 namespace ActorCluster.Membership;
 
-/// <summary>What a node that starts does next.</summary>
+/// <summary>What a starting node does next.</summary>
 internal abstract record JoinStep
 {
-    /// <summary>Asks a member to be let in.</summary>
+    /// <summary>Join the cluster through this member.</summary>
     public sealed record Join(Incarnation Member) : JoinStep;
 
-    /// <summary>Makes a new cluster: there is none.</summary>
+    /// <summary>Bootstrap a new cluster, because there is none.</summary>
     public sealed record Bootstrap : JoinStep;
 
-    /// <summary>Looks again in a moment.</summary>
+    /// <summary>Check again shortly.</summary>
     public sealed record Wait(string For) : JoinStep;
 
-    /// <summary>Ends: this can only be mended by an operator.</summary>
+    /// <summary>Stop, because only an operator can fix the problem.</summary>
     public sealed record Reject(string Reason) : JoinStep;
 
-    /// <param name="snapshot">What the store says; whoever can be declared out already is.</param>
-    /// <param name="self">Who starts.</param>
+    /// <param name="snapshot">The membership table, after all possible downing.</param>
+    /// <param name="self">The starting incarnation.</param>
     /// <param name="settings">What all nodes must share.</param>
-    /// <param name="secretFingerprints">Marks of the secrets that this node takes.</param>
-    /// <param name="monitor">What it has seen of the others.</param>
+    /// <param name="secretFingerprints">The fingerprints of the secrets that this node accepts.</param>
+    /// <param name="monitor">What this node has observed of the others.</param>
     /// <param name="isReachable">Whether a member's actor system answers this one.</param>
-    public static JoinStep Next(MembershipSnapshot snapshot, Incarnation self, SharedSettings settings, IReadOnlyCollection<string> secretFingerprints, PeerMonitor monitor, Func<Incarnation, bool> isReachable)
+    public static JoinStep Next(
+        MembershipSnapshot snapshot, Incarnation self, SharedSettings settings,
+        IReadOnlyCollection<string> secretFingerprints, PeerMonitor monitor, Func<Incarnation, bool> isReachable)
     {
         if (snapshot.Incarnations.FirstOrDefault(row => row.Id != self.Id && row.Name == self.Name && row.State != IncarnationState.Down) is { } namesake)
         {
-            // Seen twice with another pulse: it lives. Before that it may be one whose process is just ending.
+            // A heartbeat after two seconds shows that it runs. Before that, its process may just be ending.
             return monitor.InStateFor(namesake) >= TimeSpan.FromSeconds(2) && monitor.SilentFor(namesake) < TimeSpan.FromSeconds(2)
                 ? new Reject($"Cluster:Node:Name is '{self.Name}', the name of a node that runs at {namesake.Address}. Stop that node, or give this one another name.")
                 : new Wait($"the node that was called '{self.Name}' before has not ended yet");
@@ -37,10 +39,11 @@ internal abstract record JoinStep
                 ? new Wait($"{first.Name} is making the cluster")
                 : new Bootstrap();
         }
-        // The rows of a copy name members that run, but on the original. They would take this node in, and it would write their rooms to the copy.
+        // A copied database lists members that run on the original. They would admit this node, which would then write
+        // their rooms to the copy.
         if (!members.Exists(monitor.HasHeartbeat))
         {
-            members.ForEach(member => isReachable(member)); // Dialled meanwhile.
+            members.ForEach(member => isReachable(member)); // Connects in the meantime.
             return new Wait($"no heartbeat of {members[0].Name} or another member has arrived in the database yet");
         }
 
@@ -49,18 +52,22 @@ internal abstract record JoinStep
         if (settings.DifferenceTo(snapshot.Settings) is { } difference) return new Reject(difference);
         if (SystemOf(members[0].Address) != SystemOf(self.Address))
             return new Reject($"The cluster's actor systems are {SystemOf(members[0].Address)}, this node's is {SystemOf(self.Address)}. Give AddAkka the same name on all nodes.");
-        // To join while one does not hear this node would have it declared out again at once.
-        // All are asked at once: one after the other, the first answer of many would be old before the last has come.
+        // A node that joins while a member cannot reach it would be downed at once.
+        // All are asked in parallel. Otherwise the first answer would expire before the last one arrives.
         return members.FindAll(m => !isReachable(m)) is [var unreachable, ..]
             ? new Wait($"{unreachable.Name} does not answer at {unreachable.Address}; a node joins when it reaches all members")
             : new Join(members[0]);
     }
 
-    /// <summary>The last of all hosts to start finds out that nobody has the role of those who vote; null while somebody has it, or may yet come with it.</summary>
+    /// <summary>
+    /// Rejects the last host to start if no host has the voters' role. Null while a node has the role, or may still
+    /// start with it.
+    /// </summary>
     public static Reject? WithoutVoters(MembershipSnapshot snapshot, Incarnation self, string role, IReadOnlyList<string> hosts)
     {
         var there = snapshot.Members.Append(self).ToList();
-        return role.Length > 0 && hosts.Count > 0 && hosts.All(host => there.Exists(row => row.Name == host)) && !there.Exists(row => row.Has(role))
+        return role.Length > 0 && hosts.Count > 0 && hosts.All(host => there.Exists(row => row.Name == host))
+            && !there.Exists(row => row.Has(role))
             ? new Reject($"Cluster:Downing:Role is '{role}', which none of {string.Join(", ", hosts)} has. Add it to Cluster:Node:Roles of those that are to vote, or empty the key.")
             : null;
     }

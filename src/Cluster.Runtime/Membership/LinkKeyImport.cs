@@ -5,11 +5,13 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Hands the key of links to the operating system. TLS on Windows and macOS takes no key that is only in memory.</summary>
+/// <summary>
+/// Imports the key of links into the operating system. TLS on Windows and macOS rejects keys that are only in memory.
+/// </summary>
 internal static class LinkKeyImport
 {
     /// <summary>Tries the user's key store, and on Windows then the machine's, since IIS and App Service may load no user profile.</summary>
-    /// <exception cref="ClusterStartException">No store takes the key.</exception>
+    /// <exception cref="ClusterStartException">No key store accepts the key.</exception>
     public static X509Certificate2 Run(OSPlatform system, Func<X509KeyStorageFlags, X509Certificate2> import)
     {
         try

@@ -2,7 +2,7 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Whether a life runs, for somebody who is no node.</summary>
+/// <summary>Tells a process that is not a node, such as the tool, whether an incarnation is running.</summary>
 internal static class LivenessCheck
 {
     public static async Task<bool> HoldsLockAsync(StoreSession db, StoreAddress store, long incarnationId)
@@ -15,8 +15,9 @@ internal static class LivenessCheck
         return IsHeld(SqliteMembershipTable.LockOf(store, incarnationId));
     }
 
-    /// <summary>On SQLite; the database itself may be damaged or gone.</summary>
-    public static bool AnyRunsOnFile(StoreAddress store) => SqliteMembershipTable.FolderOf(store) is var folder && Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*.lock").Any(IsHeld);
+    /// <summary>For SQLite. It works even if the database is damaged or missing.</summary>
+    public static bool AnyRunsOnFile(StoreAddress store) => SqliteMembershipTable.FolderOf(store) is var folder
+        && Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*.lock").Any(IsHeld);
 
     private static bool IsHeld(string file)
     {

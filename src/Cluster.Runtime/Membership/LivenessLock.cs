@@ -3,17 +3,19 @@ using Npgsql;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Shows others that the holder of leases lives: a lock that ends with its process.</summary>
+/// <summary>A lock that is released when its process ends. It shows others that the holder of leases is running.</summary>
 internal sealed class LivenessLock : IDisposable
 {
-    /// <summary>A lock that was taken in another run of a PostgreSQL server proves nothing by being free.</summary>
+    /// <summary>
+    /// Identifies this run of the PostgreSQL server. A lock from an earlier run proves nothing by being free.
+    /// </summary>
     public const string ThisServer = PostgresConnections.ThisServer;
 
     private readonly CancellationTokenSource _ended = new();
 
     private LivenessLock(long server) => Server = server;
 
-    /// <summary>Where it was taken; 0 on SQLite.</summary>
+    /// <summary>The run of the server in which it was taken; 0 on SQLite.</summary>
     public long Server { get; }
 
     public bool IsHeld => !_ended.IsCancellationRequested;
@@ -26,10 +28,11 @@ internal sealed class LivenessLock : IDisposable
         taken._ended.Token.Register(file.Dispose);
         if (!IsFileFree(store, incarnationId)) return taken;
         taken.Dispose();
-        throw new IOException($"{SqliteMembershipTable.FolderOf(store)} is on a file system that keeps no locks. Put the database on a local disk.");
+        throw new IOException(
+            $"{SqliteMembershipTable.FolderOf(store)} is on a file system that keeps no locks. Put the database on a local disk.");
     }
 
-    /// <summary>On SQLite: whether a life has ended.</summary>
+    /// <summary>For SQLite: whether an incarnation has ended.</summary>
     public static bool IsFileFree(StoreAddress store, long incarnationId)
     {
         try
@@ -53,7 +56,7 @@ internal sealed class LivenessLock : IDisposable
         var db = await store.OpenAsync(SessionKind.LeaseLock).ConfigureAwait(false);
         try
         {
-            // Shared: the server may still believe in the session before this one.
+            // The lock is shared, because the server may not have noticed yet that the previous session has ended.
             var taken = new LivenessLock(await db.CountAsync($"SELECT {ThisServer} FROM pg_advisory_lock_shared(@life)", ("life", incarnationId)).ConfigureAwait(false));
             _ = taken.EndWithAsync((NpgsqlConnection)db.Connection);
             return taken;

@@ -10,8 +10,11 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Membership;
 
-/// <summary>One start of a node: it registers, joins or founds, keeps its pulse, declares out whom it must, and ends when it is out itself.</summary>
-/// <remarks>Thread-safe. One loop does everything in turn: look at the store, decide by pure rules, act.</remarks>
+/// <summary>
+/// Runs this node's incarnation: it registers, joins or bootstraps, writes heartbeats, downs failed nodes, and ends
+/// when it is downed itself.
+/// </summary>
+/// <remarks>Thread-safe. One loop reads the membership table, decides by pure rules, and acts.</remarks>
 internal sealed class MembershipAgent : IAsyncDisposable
 {
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(1);
@@ -45,16 +48,22 @@ internal sealed class MembershipAgent : IAsyncDisposable
     private bool _isRegistered;
     private int _isDisposed;
 
-    /// <param name="system">Whose cluster this life joins.</param>
-    /// <param name="table">Of this life alone; ended with it.</param>
-    /// <param name="self">What the row is to say.</param>
+    /// <param name="system">The actor system that joins.</param>
+    /// <param name="table">Owned by this agent, which disposes it.</param>
+    /// <param name="self">The row to register.</param>
     /// <param name="joiner">How it becomes a member.</param>
-    /// <param name="rules">Which side of a cut goes on.</param>
-    /// <param name="times">When others count as gone.</param>
+    /// <param name="rules">Which side of a network partition survives.</param>
+    /// <param name="times">When other nodes count as failed.</param>
     /// <param name="log">For the operator.</param>
-    public MembershipAgent(ActorSystem system, MembershipTable table, Incarnation self, IJoiner joiner, DowningRules rules, NodeTimes times, ILogger log)
+    public MembershipAgent(
+        ActorSystem system, MembershipTable table, Incarnation self, IJoiner joiner, DowningRules rules,
+        NodeTimes times, ILogger log)
     {
-        (Table, Self, _joiner, _times, _log) = (table, self, joiner, times, log);
+        Table = table;
+        Self = self;
+        _joiner = joiner;
+        _times = times;
+        _log = log;
         _cluster = Cluster.Get(system);
         _downer = new MemberDowner(system, _cluster);
         _decider = new DowningDecider(self.Id, times, rules);
@@ -69,37 +78,43 @@ internal sealed class MembershipAgent : IAsyncDisposable
 
     /// <summary>
     /// The application's resolver decides who is a member. This incarnation downs nobody, and registers again if its row is lost or
-    /// marked as gone while Akka.Cluster still counts it.
+    /// marked as down while Akka.Cluster still counts it.
     /// </summary>
     public bool FollowsAkka => _joiner is ExistingClusterJoiner;
 
-    /// <summary>Ends when this node is a member, by the actor system's word and the store's; never if it may not be one.</summary>
+    /// <summary>
+    /// Completes when this node is a member in both Akka.Cluster and the membership table; never if it is rejected.
+    /// </summary>
     public Task Joined => _joined.Task;
 
-    /// <summary>How this life ended, unless it was asked to.</summary>
+    /// <summary>Completes when this incarnation has ended.</summary>
     public Task<NodeEnd> Ended => _ended.Task;
 
-    /// <summary>The rows as they were read last.</summary>
+    /// <summary>The membership table as last read.</summary>
     public MembershipSnapshot Snapshot => _snapshot;
 
-    /// <summary>Timestamp from before the last pulse that was written.</summary>
+    /// <summary>The timestamp from just before the last successful heartbeat.</summary>
     public long ReadAt { get; private set; } = Stopwatch.GetTimestamp();
 
-    /// <summary>Who was declared out lately, and why; the newest last.</summary>
+    /// <summary>The nodes that were downed recently, with the reasons; the newest last.</summary>
     public ImmutableArray<string> Decisions { get; private set; } = [];
 
-    /// <summary>Why the store did not answer the last call; null while it does.</summary>
+    /// <summary>Why the last call to the database failed; null while the database is available.</summary>
     public string? StoreFault => _storeFault ?? (HasLostStore ? "no answer" : null); // A driver takes up to 10 s to give up.
 
-    /// <summary>It has lost the store and a member: the others may go on without it, and it cannot find out.</summary>
+    /// <summary>
+    /// This node has lost the database and a member, so the others may have downed it without its knowledge.
+    /// </summary>
     public bool IsStranded => HasLostStore && !_snapshot.Members.All(IsReachable);
 
     private bool HasLostStore => _joined.Task.IsCompleted && Stopwatch.GetElapsedTime(ReadAt) >= _times.UnresponsiveAfter;
 
-    /// <summary>What the start waits for; null for nothing.</summary>
+    /// <summary>What the start waits for; null if it does not wait.</summary>
     public string? WaitsFor => _joined.Task.IsCompleted ? null : _joiner.WaitsFor;
 
-    /// <summary>The store may have lost what was acknowledged: nobody's memory may be ahead of it.</summary>
+    /// <summary>
+    /// Raised when the database may have lost acknowledged commits. State in memory must then be read again.
+    /// </summary>
     public event Action? StoreLostCommits;
 
     /// <summary>A second call does nothing.</summary>
@@ -111,7 +126,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
         _loop = Task.Run(RunAsync);
     }
 
-    /// <summary>A connection to this address broke, or none can be made: worth a look now.</summary>
+    /// <summary>Checks a node at once, because a connection to it has broken or cannot be made.</summary>
     public void Suspect(Address address)
     {
         if (address == _cluster.SelfAddress) return;
@@ -122,17 +137,24 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// <inheritdoc cref="PeerMonitor.Expect" />
     public void Expect(Incarnation incarnation) => _expected[incarnation.Id] = true;
 
-    /// <summary>A member takes this life for gone. With the store its row says whether it is; without, this is the only word that it will get.</summary>
+    /// <summary>
+    /// Called when a member has quarantined this node. With the database, its row says whether it is down. Without it,
+    /// this is the only notice that it gets.
+    /// </summary>
     public void QuarantinedBy(Address by)
     {
         if (HasLostStore && !_leaving && _snapshot.Members.FirstOrDefault(row => row.Address == by.ToString()) is { } member)
             End(new NodeEnd(ExitCodes.Down, $"it cannot reach the database, and {member.Name} continues without it", Restarts: true));
     }
 
-    /// <summary>From now on this life judges nobody: its own links are about to end.</summary>
+    /// <summary>
+    /// From now on, this node downs only crashed and unresponsive nodes, because its own links are about to close.
+    /// </summary>
     public void BeginLeaving() => _leaving = true;
 
-    /// <summary>Says in the store that this life has ended, and gives up its lock. To be called when its actor system is no member any more.</summary>
+    /// <summary>
+    /// Marks this incarnation as down and releases its lock. Call it after the actor system has left the cluster.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
         if (Interlocked.Exchange(ref _isDisposed, 1) == 1) return;
@@ -140,23 +162,31 @@ internal sealed class MembershipAgent : IAsyncDisposable
         _ended.TrySetResult(new NodeEnd(ExitCodes.Left, LeftGracefully, Restarts: false));
         Wake();
         await _loop.ConfigureAwait(false);
-        try { if (_isRegistered) await Table.LeaveAsync(_ended.Task.Result is { Restarts: true } end ? end.Reason : LeftGracefully).ConfigureAwait(false); }
-        catch (StoreUnavailableException) { } // The others find that its lock is free.
+        var reason = _ended.Task.Result is { Restarts: true } end ? end.Reason : LeftGracefully;
+        try
+        {
+            if (_isRegistered) await Table.LeaveAsync(reason).ConfigureAwait(false);
+        }
+        catch (StoreUnavailableException)
+        {
+            // The others will find that its lock is free.
+        }
         await Table.DisposeAsync().ConfigureAwait(false);
     }
 
-    /// <summary>Looks at the store now: something was written there, or its connection may be gone.</summary>
+    /// <summary>Reads the table now, because it has changed or the connection may be lost.</summary>
     public void Wake()
     {
         if (_wake.CurrentCount == 0) _wake.Release();
     }
 
-    /// <summary>The same, and waits until <see cref="Snapshot"/> has it; for a beat at most.</summary>
+    /// <summary>Reads the table now, and waits up to one heartbeat interval for the new <see cref="Snapshot"/>.</summary>
     public async Task RefreshAsync()
     {
         var (before, since) = (_snapshot, Stopwatch.GetTimestamp());
         Wake();
-        while (ReferenceEquals(_snapshot, before) && Stopwatch.GetElapsedTime(since) < HeartbeatInterval) await Task.Delay(SuspicionInterval).ConfigureAwait(false);
+        while (ReferenceEquals(_snapshot, before) && Stopwatch.GetElapsedTime(since) < HeartbeatInterval)
+            await Task.Delay(SuspicionInterval).ConfigureAwait(false);
     }
 
     private async Task RunAsync()
@@ -180,7 +210,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
         }
     }
 
-    /// <summary>One look and what follows from it; returns how long to wait for the next.</summary>
+    /// <summary>Writes a heartbeat and acts on the table. Returns how long to wait before the next step.</summary>
     private async Task<TimeSpan> StepAsync()
     {
         if (FollowsAkka && !_leaving && (_cluster.SelfMember.Status == MemberStatus.Down || _cluster.IsTerminated))
@@ -223,9 +253,12 @@ internal sealed class MembershipAgent : IAsyncDisposable
             try { return await JoinAsync(snapshot).ConfigureAwait(false); }
             catch (StoreUnavailableException failure) { return StoreFailed(failure); }
         }
-        // Sides are a second apart, so a look each second would leave their order to chance.
-        waits |= snapshot.Members.Any(row => _decider.Monitor.UnreachableFor(row) is not null || _decider.Monitor.SilentFor(row) > 2 * HeartbeatInterval);
-        return HasSuspects(snapshot) ? SuspicionInterval * Math.Clamp(snapshot.Members.Count() / 4, 1, 5) : waits ? HeartbeatInterval / 4 : HeartbeatInterval;
+        // The waits of two sides differ by a second, so reading once a second would leave their order to chance.
+        waits |= snapshot.Members.Any(
+            row => _decider.Monitor.UnreachableFor(row) is not null || _decider.Monitor.SilentFor(row) > 2 * HeartbeatInterval);
+        return HasSuspects(snapshot) ? SuspicionInterval * Math.Clamp(snapshot.Members.Count() / 4, 1, 5)
+            : waits ? HeartbeatInterval / 4
+            : HeartbeatInterval;
     }
 
     private async Task<TimeSpan> RegisterAgainAsync()
@@ -239,58 +272,77 @@ internal sealed class MembershipAgent : IAsyncDisposable
 
     private static TimeSpan Now => Stopwatch.GetElapsedTime(0);
 
-    /// <summary>Whether the store has lost commits: it is another server than before, or does not know this life's newest pulse.</summary>
+    /// <summary>
+    /// The database may have lost commits if it is another server than before, or lacks this incarnation's newest
+    /// heartbeat.
+    /// </summary>
     private void DetectLostCommits(MembershipSnapshot snapshot)
     {
         var heartbeat = snapshot.Find(Self.Id)?.Heartbeat ?? 0;
         if (heartbeat < _heartbeat || (_timeline.Length > 0 && Table.Timeline != _timeline)) StoreLostCommits?.Invoke();
-        (_heartbeat, _timeline) = (heartbeat, Table.Timeline);
+        _heartbeat = heartbeat;
+        _timeline = Table.Timeline;
     }
 
-    /// <summary>Why this life is over by the store's word; null while it is not.</summary>
+    /// <summary>Why this incarnation has ended according to the table; null if it has not.</summary>
     private NodeEnd? EndAccordingTo(MembershipSnapshot snapshot) => snapshot.Find(Self.Id) switch
     {
         null => new NodeEnd(ExitCodes.Down, "the database no longer lists this incarnation", Restarts: true),
-        { State: IncarnationState.Down } self => new NodeEnd(ExitCodes.Down, $"it was downed while it was running: {self.DownReason}", Restarts: true),
-        { State: IncarnationState.Up or IncarnationState.Bootstrapping } self when self.Cluster != snapshot.Cluster => new NodeEnd(ExitCodes.Down, "another cluster has taken the place of its own", Restarts: true),
+        { State: IncarnationState.Down } self =>
+            new NodeEnd(ExitCodes.Down, $"it was downed while it was running: {self.DownReason}", Restarts: true),
+        { State: IncarnationState.Up or IncarnationState.Bootstrapping } self when self.Cluster != snapshot.Cluster =>
+            new NodeEnd(ExitCodes.Down, "another cluster has taken the place of its own", Restarts: true),
         _ => null,
     };
 
-    /// <summary>Declares out whom the rules and the store let it; returns the rows after that.</summary>
+    /// <summary>Downs the nodes that the rules and the database allow, and returns the table after that.</summary>
     private async Task<MembershipSnapshot> DownOthersAsync(MembershipSnapshot snapshot)
     {
         foreach (var expected in _expected.Where(_expected.TryRemove)) _decider.Monitor.Expect(expected.Key);
         var candidates = _decider.Decide(snapshot, IsReachable, IsSuspect, Now);
-        if (FollowsAkka) candidates = [.. candidates.Select(v => (v.Incarnation, ExistingClusterJoiner.Allowed(v.Reasons, ExistingClusterJoiner.IsMember(_cluster, v.Incarnation))))];
+        if (FollowsAkka) candidates = [.. candidates.Select(c => (c.Incarnation, AllowedByAkka(c.Incarnation, c.Reasons)))];
         else if (_decider.StopReason is { } why && !_leaving) End(new NodeEnd(ExitCodes.Down, why, Restarts: true));
         if (!_joined.Task.IsCompleted && _joiner.SuspendsDowning(snapshot, _decider.Monitor, Now)) return NoteDowned(snapshot);
         var changed = false;
         var self = snapshot.Find(Self.Id)!;
-        // Whoever is no member by the actor system's word hears nobody, and says nothing by that.
-        if (self.State == IncarnationState.Up && _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting)) return NoteDowned(snapshot);
+        // A node that is not a member of Akka.Cluster reaches nobody, which says nothing about the others.
+        if (self.State == IncarnationState.Up
+            && _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting))
+            return NoteDowned(snapshot);
         var partitioned = new List<Incarnation>();
         foreach (var (incarnation, reasons) in candidates)
         {
             var isDown = false;
-            foreach (var reason in reasons.Where(r => r != DownReason.Partitioned && !(_leaving && r == DownReason.Silent))) // Whoever leaves judges only the dead and frozen: without that it could not leave.
+            // A leaving node still downs crashed and unresponsive nodes, because they would keep it from leaving.
+            foreach (var reason in reasons.Where(r => r != DownReason.Partitioned && !(_leaving && r == DownReason.Silent)))
             {
-                isDown = await Table.DownAsync(incarnation, reason, _decider.Inputs(snapshot, incarnation, reason)).ConfigureAwait(false);
+                isDown = await Table.DownAsync(
+                    incarnation, reason, _decider.Inputs(snapshot, incarnation, reason)).ConfigureAwait(false);
                 if (isDown) break;
             }
             if (!isDown && !_leaving && reasons.Contains(DownReason.Partitioned)) partitioned.Add(incarnation);
             changed |= isDown;
         }
-        if (partitioned.Count > 0) changed |= await Table.DownPartitionedAsync(partitioned, _decider.Inputs(snapshot, partitioned[0], DownReason.Partitioned)).ConfigureAwait(false);
+        if (partitioned.Count > 0)
+            changed |= await Table.DownPartitionedAsync(
+                partitioned, _decider.Inputs(snapshot, partitioned[0], DownReason.Partitioned)).ConfigureAwait(false);
         if (!changed) return NoteDowned(snapshot);
         return NoteDowned(await Table.HeartbeatAsync().ConfigureAwait(false));
     }
 
-    /// <summary>Whoever died needs no time to read that he is out, whoever found it.</summary>
+    private ImmutableArray<DownReason> AllowedByAkka(Incarnation incarnation, ImmutableArray<DownReason> reasons) =>
+        ExistingClusterJoiner.Allowed(reasons, ExistingClusterJoiner.IsMember(_cluster, incarnation));
+
+    /// <summary>Logs newly downed nodes. A crashed node cannot read its status, so it gets no grace period.</summary>
     private MembershipSnapshot NoteDowned(MembershipSnapshot snapshot)
     {
-        foreach (var incarnation in snapshot.Incarnations.Where(row => row.State == IncarnationState.Down && _snapshot.Find(row.Id) is { State: not IncarnationState.Down }))
+        var newlyDown = snapshot.Incarnations
+            .Where(row => row.State == IncarnationState.Down && _snapshot.Find(row.Id) is { State: not IncarnationState.Down });
+        foreach (var incarnation in newlyDown)
         {
-            _log.IsOut(incarnation.DownReason == LeftGracefully ? LogLevel.Information : LogLevel.Warning, incarnation.Name, incarnation.DownReason);
+            _log.IsOut(
+                incarnation.DownReason == LeftGracefully ? LogLevel.Information : LogLevel.Warning,
+                incarnation.Name, incarnation.DownReason);
             Decisions = [.. Decisions.TakeLast(DecisionsKept - 1), $"{incarnation.Name} is down: {incarnation.DownReason}"];
             if (DownReasons.SkipsGracePeriod(incarnation.DownReason)) _downer.SkipGracePeriod(incarnation);
         }
@@ -305,21 +357,30 @@ internal sealed class MembershipAgent : IAsyncDisposable
         {
             _joined.TrySetResult();
             var others = snapshot.Members.Where(other => other.Id != Self.Id).Select(other => other.Name);
-            _log.IsIn(Self.Name, string.Join(", ", others.DefaultIfEmpty(FollowsAkka ? "no other member that runs ActorCluster" : "nobody else")));
+            _log.IsIn(
+                Self.Name,
+                string.Join(", ", others.DefaultIfEmpty(FollowsAkka ? "no other member that runs ActorCluster" : "nobody else")));
             return TimeSpan.Zero; // The row has changed.
         }
         if (outcome.WaitReason is { } reason) _log.Waits(reason);
         return JoiningInterval;
     }
 
-    /// <summary>Whether this node's own failure detector hears a life. One that is in by the store's word must be a member here; one that is a member already but cannot enter would hold up all others.</summary>
+    /// <summary>
+    /// The result of this node's failure detector. An incarnation that is up in the table must be a member of
+    /// Akka.Cluster here. A member that is not up in the table yet is monitored too, because it would block all others.
+    /// </summary>
     public bool IsReachable(Incarnation incarnation) =>
         incarnation.Id == Self.Id || incarnation.State == IncarnationState.Down
-        || (_cluster.State.Members.Any(m => incarnation.Is(m.UniqueAddress)) ? _cluster.FailureDetector.IsAvailable(Address.Parse(incarnation.Address)) : incarnation.State != IncarnationState.Up);
+        || (_cluster.State.Members.Any(m => incarnation.Is(m.UniqueAddress))
+            ? _cluster.FailureDetector.IsAvailable(Address.Parse(incarnation.Address))
+            : incarnation.State != IncarnationState.Up);
 
-    private bool IsSuspect(Incarnation incarnation) => _suspects.TryGetValue(incarnation.Address, out var since) && Stopwatch.GetElapsedTime(since) < SuspicionMax;
+    private bool IsSuspect(Incarnation incarnation) =>
+        _suspects.TryGetValue(incarnation.Address, out var since) && Stopwatch.GetElapsedTime(since) < SuspicionMax;
 
-    private bool HasSuspects(MembershipSnapshot snapshot) => !_suspects.IsEmpty && snapshot.Incarnations.Any(row => row.State != IncarnationState.Down && IsSuspect(row));
+    private bool HasSuspects(MembershipSnapshot snapshot) =>
+        !_suspects.IsEmpty && snapshot.Incarnations.Any(row => row.State != IncarnationState.Down && IsSuspect(row));
 
     private void StoreAnswered()
     {
@@ -328,7 +389,10 @@ internal sealed class MembershipAgent : IAsyncDisposable
         _storeFault = null;
     }
 
-    /// <summary>Returns when to look again: at once where only the connection is gone, since this life's lock is free until there is a new one.</summary>
+    /// <summary>
+    /// Returns when to retry. The first retry is prompt: if only the connection was lost, this incarnation's lock is
+    /// free until there is a new one.
+    /// </summary>
     private TimeSpan StoreFailed(StoreUnavailableException failure)
     {
         var isFirst = _storeFault is null;
@@ -340,11 +404,15 @@ internal sealed class MembershipAgent : IAsyncDisposable
         if (_storeReasons.IsNew(failure.Message)) _log.StoreAway(failure.Message);
         _storeFault = failure.Message;
         if (_times.StoreOutageMax > TimeSpan.Zero && Stopwatch.GetElapsedTime(_storeUnavailableSince) > _times.StoreOutageMax)
-            End(new NodeEnd(ExitCodes.StoreMissed, $"the database has been unavailable for {_times.StoreOutageMax} (Cluster:Node:FrozenMax): {failure.Message}", Restarts: false));
-        return isFirst ? SuspicionInterval : JoiningInterval; // Rooms refuse until this has found the store again.
+            End(new NodeEnd(
+                ExitCodes.StoreMissed,
+                $"the database has been unavailable for {_times.StoreOutageMax} (Cluster:Node:FrozenMax): {failure.Message}",
+                Restarts: false));
+        // Rooms reject calls until this loop has reached the database again.
+        return isFirst ? SuspicionInterval : JoiningInterval;
     }
 
-    /// <summary>This life is over, unless it was before.</summary>
+    /// <summary>Ends this incarnation, unless it has ended already.</summary>
     public void End(NodeEnd end)
     {
         if (!_ended.TrySetResult(end)) return;

@@ -4,11 +4,20 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Membership;
 
-/// <summary>The store as the place where nodes meet, and as the arbiter between them: the first transaction wins.</summary>
-/// <remarks>Thread-safe: one call at a time goes over one connection, which also holds up nobody for longer than a call may take. Belongs to one life.</remarks>
+/// <summary>
+/// The membership table, through which nodes discover each other. It also arbitrates between them: the first
+/// transaction wins.
+/// </summary>
+/// <remarks>
+/// Thread-safe. It belongs to one incarnation, and runs one call at a time on one connection, each with a time limit.
+/// Every call throws <see cref="StoreUnavailableException"/> if the database does not answer, and may have taken effect
+/// then.
+/// </remarks>
 internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
 {
-    /// <summary>Ended lives that are kept for people to look at. Whoever is not among them reads no row, and knows by that that it is out.</summary>
+    /// <summary>
+    /// How many ended incarnations are kept for operators. An older one finds no row, and concludes that it is down.
+    /// </summary>
     private const int EndedKept = 100;
 
     private readonly SemaphoreSlim _oneCall = new(1);
@@ -16,12 +25,12 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     private LiveSettings? _live;
     private bool _isClosed;
 
-    /// <summary>Changes where a standby has taken the database's place; empty where that cannot be told.</summary>
+    /// <summary>Changes when a standby is promoted; empty if the database does not tell.</summary>
     public string Timeline { get; protected set; } = "";
 
     protected StoreAddress Store { get; } = store;
 
-    /// <summary>The life that this belongs to; null before <see cref="RegisterAsync"/>.</summary>
+    /// <summary>The incarnation that this belongs to; null before <see cref="RegisterAsync"/>.</summary>
     protected Incarnation? Self { get; private set; }
 
     protected string Incarnations => Store.Table("ac_life");
@@ -30,68 +39,75 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
 
     private string Drains => Store.Table("ac_drain");
 
-    public static MembershipTable At(StoreAddress store, NodeTimes times) => store.IsPostgres ? new PostgresMembershipTable(store, times) : new SqliteMembershipTable(store);
+    public static MembershipTable At(StoreAddress store, NodeTimes times) =>
+        store.IsPostgres ? new PostgresMembershipTable(store, times) : new SqliteMembershipTable(store);
 
-    /// <summary>Writes a row for this life, as starting, and takes the lock that ends with its process.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again, since the row may be there.</exception>
+    /// <summary>
+    /// Inserts this incarnation's row as starting, and takes the lock that is released when its process ends.
+    /// Idempotent.
+    /// </summary>
     public Task RegisterAsync(Incarnation self) => CallAsync(async db =>
     {
         Self = self;
         await TakeLockAsync(db).ConfigureAwait(false);
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        await db.RunAsync($"DELETE FROM {Incarnations} WHERE state = 'Out' AND place < (SELECT next_place FROM {Cluster}) - {EndedKept}").ConfigureAwait(false);
+        await db.RunAsync($"DELETE FROM {Incarnations} WHERE state = 'Out' AND place < (SELECT next_place FROM {Cluster}) - {EndedKept}")
+            .ConfigureAwait(false);
         await new EventTable(Store, db).TrimAsync().ConfigureAwait(false);
         await db.RunAsync(
             $"""
             INSERT INTO {Incarnations}(id, name, address, uid, url, description, roles, zone, capacity, cluster, pulse, state, place, why)
             VALUES(@id, @name, @address, @uid, @url, @description, @roles, @zone, @capacity, '', 0, 'Starting', 0, '') ON CONFLICT DO NOTHING
             """,
-            ("id", self.Id), ("name", self.Name), ("address", self.Address), ("uid", self.Uid), ("url", self.Url), ("description", self.Description), ("roles", self.Roles), ("zone", self.Zone), ("capacity", self.Capacity)).ConfigureAwait(false);
+            ("id", self.Id), ("name", self.Name), ("address", self.Address), ("uid", self.Uid), ("url", self.Url),
+            ("description", self.Description), ("roles", self.Roles), ("zone", self.Zone),
+            ("capacity", self.Capacity)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
-    /// <summary>Deletes this incarnation's row if others have marked it as gone, so that it can register again.</summary>
-    /// <exception cref="StoreUnavailableException">The database did not answer.</exception>
+    /// <summary>Deletes this incarnation's row if others have marked it as down, so that it can register again.</summary>
     public Task ForgetSelfAsync() => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
-        await db.RunAsync($"DELETE FROM {Incarnations} WHERE id = @id AND state <> 'Starting'", ("id", Self!.Id)).ConfigureAwait(false);
+        await db.RunAsync(
+            $"DELETE FROM {Incarnations} WHERE id = @id AND state <> 'Starting'", ("id", Self!.Id)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
-    /// <summary>Raises the pulse and reads all rows.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; the pulse may have been written.</exception>
+    /// <summary>Writes a heartbeat and reads all rows.</summary>
     public Task<MembershipSnapshot> HeartbeatAsync() => CallAsync(async db =>
     {
         await WriteHeartbeatAsync(db).ConfigureAwait(false);
         return await ReadAsync(db).ConfigureAwait(false);
     });
 
-    /// <exception cref="StoreUnavailableException">The store did not answer.</exception>
     public Task<MembershipSnapshot> ReadAsync() => CallAsync(db => ReadAsync(db));
 
-    /// <summary>Writes down by when a member is to be without rooms; null: it need not be. False: no other would be left that takes them.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
+    /// <summary>
+    /// Stores the deadline for draining a member; null cancels the drain. Returns false if no other member would be
+    /// left to host rooms.
+    /// </summary>
     public Task<bool> DrainAsync(long incarnationId, DateTimeOffset? drainBy) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
         if (drainBy is not null && !(await ReadAsync(db).ConfigureAwait(false)).HasOtherRoomHost(incarnationId)) return false;
         await db.RunAsync(
-            $"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Incarnations} WHERE state = 'In')", ("life", incarnationId)).ConfigureAwait(false);
-        if (drainBy is { } by) await db.RunAsync($"INSERT INTO {Drains} SELECT id, @by FROM {Incarnations} WHERE id = @life AND state = 'In'",
+            $"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Incarnations} WHERE state = 'In')",
+            ("life", incarnationId)).ConfigureAwait(false);
+        if (drainBy is { } by)
+            await db.RunAsync($"INSERT INTO {Drains} SELECT id, @by FROM {Incarnations} WHERE id = @life AND state = 'In'",
             ("by", by.ToUnixTimeMilliseconds()), ("life", incarnationId)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
-    /// <summary>Declares a life out, if this one is not out itself and the reason holds in the store too.</summary>
-    /// <param name="incarnation">As it was read last.</param>
-    /// <param name="reason">Why.</param>
-    /// <param name="inputs">What this life saw, for people.</param>
-    /// <returns>True if it is out now by this call.</returns>
-    /// <exception cref="StoreUnavailableException">The store did not answer; the life may be out.</exception>
+    /// <summary>Downs an incarnation, if this one is not down itself and the database confirms the reason.</summary>
+    /// <param name="incarnation">Its row, as last read.</param>
+    /// <param name="reason">Why it is downed.</param>
+    /// <param name="inputs">What this node observed, for the event log.</param>
+    /// <returns>True if this call has downed it.</returns>
     public Task<bool> DownAsync(Incarnation incarnation, DownReason reason, string inputs = "") => CallAsync(async db =>
     {
         if (reason == DownReason.Crashed && incarnation.Address != Self!.Address && !MayProveCrashes(db)) return false;
@@ -99,30 +115,36 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         if (!await MayDecideAsync(db, reason is DownReason.Partitioned or DownReason.Unresponsive).ConfigureAwait(false)) return false;
         using var proof = reason == DownReason.Crashed ? await ProveCrashAsync(db, incarnation).ConfigureAwait(false) : null;
         if (reason == DownReason.Crashed && proof is null) return false;
-        // It may have gone on while this one waited for its turn.
-        if (reason is DownReason.Silent or DownReason.Unresponsive && (await ReadAsync(db).ConfigureAwait(false)).Find(incarnation.Id)?.Heartbeat != incarnation.Heartbeat) return false;
+        // It may have written a heartbeat while this call waited for the lock.
+        if (reason is DownReason.Silent or DownReason.Unresponsive
+            && (await ReadAsync(db).ConfigureAwait(false)).Find(incarnation.Id)?.Heartbeat != incarnation.Heartbeat)
+            return false;
         if (!await MarkDownAsync(db, incarnation, reason, inputs).ConfigureAwait(false)) return false;
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
-    /// <summary>Declares out all whom this side of a cut does not hear, together: one after the other, each side could lose a part.</summary>
-    /// <param name="incarnations">As they were read last.</param>
-    /// <param name="inputs">What this life saw, for people.</param>
-    /// <returns>True if any is out now by this call.</returns>
-    /// <exception cref="StoreUnavailableException">The store did not answer; they may be out.</exception>
+    /// <summary>
+    /// Downs the other side of a network partition in one transaction. If nodes were downed one by one, each side could
+    /// lose some.
+    /// </summary>
+    /// <param name="incarnations">Their rows, as last read.</param>
+    /// <param name="inputs">What this node observed, for the event log.</param>
+    /// <returns>True if this call has downed any of them.</returns>
     public Task<bool> DownPartitionedAsync(IReadOnlyCollection<Incarnation> incarnations, string inputs = "") => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
         if (!await MayDecideAsync(db, mustBeUp: true).ConfigureAwait(false)) return false;
         var isAnyDown = false;
-        foreach (var incarnation in incarnations) isAnyDown |= await MarkDownAsync(db, incarnation, DownReason.Partitioned, inputs).ConfigureAwait(false);
+        foreach (var incarnation in incarnations)
+            isAnyDown |= await MarkDownAsync(db, incarnation, DownReason.Partitioned, inputs).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return isAnyDown;
     });
 
-    /// <summary>Makes a new cluster with this life as its founder, if nobody is in one or makes one.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; the next look at the rows tells what came of it.</exception>
+    /// <summary>
+    /// Bootstraps a new cluster with this incarnation, unless another one is a member or is bootstrapping.
+    /// </summary>
     public Task<bool> BootstrapAsync(string cluster, string settings, string secretFingerprint) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
@@ -131,41 +153,49 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
             $"WHERE id = @id AND NOT EXISTS (SELECT 1 FROM {Incarnations} WHERE state IN ('In', 'Founding'))",
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0) return false;
         await db.RunAsync($"UPDATE {Cluster} SET id = @cluster, settings = @settings, secret_mark = @mark",
-            ("cluster", cluster), ("settings", settings), ("mark", secretFingerprint)).ConfigureAwait(false);
+            ("cluster", cluster), ("settings", settings), ("mark", secretFingerprint))
+                .ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
-    /// <summary>This life, whose actor system is a member, becomes one by the store's word; false: it is out, or its cluster is no more.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; asked again, it says the same.</exception>
+    /// <summary>
+    /// Marks this incarnation as up, after its actor system has become a member. Idempotent. Returns false if it is
+    /// down, or its cluster no longer exists.
+    /// </summary>
     public Task<bool> EnterAsync(string cluster, string secretFingerprint) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
         if (await db.RunAsync($"UPDATE {Incarnations} SET state = 'In', cluster = @cluster, place = (SELECT next_place FROM {Cluster}) " +
             $"WHERE id = @id AND state IN ('Starting', 'Founding') AND @cluster = (SELECT id FROM {Cluster})",
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0)
-            return (await ReadAsync(db).ConfigureAwait(false)).Find(Self.Id) is { State: IncarnationState.Up } entered && entered.Cluster == cluster;
+            return (await ReadAsync(db).ConfigureAwait(false)).Find(Self.Id) is { State: IncarnationState.Up } entered
+                && entered.Cluster == cluster;
         await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1, secret_mark = @mark", ("mark", secretFingerprint)).ConfigureAwait(false);
-        await new EventTable(Store, db).AddAsync(new($"in-{Self.Id}", ClusterEvent.In, Self.Name, $"{Self.Name} has joined")).ConfigureAwait(false);
+        await new EventTable(Store, db)
+            .AddAsync(new($"in-{Self.Id}", ClusterEvent.In, Self.Name, $"{Self.Name} has joined")).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
-    /// <summary>This life has ended. The last that it does in the store.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; others find out by themselves.</exception>
+    /// <summary>
+    /// Marks this incarnation as down. This is its last write; if it fails, the others detect the end themselves.
+    /// </summary>
     public Task LeaveAsync(string why) => CallAsync(async db =>
     {
         await using var transaction = await BeginAsync(db).ConfigureAwait(false);
         if (await MayDecideAsync(db, mustBeUp: true).ConfigureAwait(false))
-            await new EventTable(Store, db).AddAsync(new($"out-{Self!.Id}", ClusterEvent.Out, Self.Name, $"{Self.Name} is down: {why}")).ConfigureAwait(false);
-        if (await db.RunAsync($"UPDATE {Incarnations} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state <> 'Out'",
+            await new EventTable(Store, db).AddAsync(
+                new($"out-{Self!.Id}", ClusterEvent.Out, Self.Name, $"{Self.Name} is down: {why}")).ConfigureAwait(false);
+        if (await db.RunAsync(
+            $"UPDATE {Incarnations} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state <> 'Out'",
             ("why", why), ("id", Self!.Id)).ConfigureAwait(false) > 0)
             await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
 
-    /// <summary>Gives up the lock: whoever asks from now on finds that this life has ended.</summary>
+    /// <summary>Releases the lock, which shows the others that this incarnation has ended.</summary>
     public async ValueTask DisposeAsync()
     {
         await _oneCall.WaitAsync().ConfigureAwait(false);
@@ -177,15 +207,15 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>A new connection is open.</summary>
+    /// <summary>Called when a new connection has been opened.</summary>
     protected virtual void Opened()
     {
     }
 
-    /// <summary>Begins a transaction that holds the cluster's row, so that one decides at a time.</summary>
+    /// <summary>Begins a transaction that locks the cluster's row, so that one node decides at a time.</summary>
     protected abstract Task<StoreTransaction> BeginAsync(StoreSession db);
 
-    /// <summary>A call is over, and with it the transaction that it may have begun.</summary>
+    /// <summary>Called after each call, when its transaction has ended.</summary>
     protected virtual void EndCall()
     {
     }
@@ -193,34 +223,39 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     /// <summary>Takes the lock of <see cref="Self"/>, or tries to take it back after the connection was lost.</summary>
     protected abstract Task TakeLockAsync(StoreSession db);
 
-    /// <summary>Gives it back.</summary>
+    /// <summary>Releases the lock of <see cref="Self"/>.</summary>
     protected abstract void ReleaseLock();
 
     protected abstract Task WriteHeartbeatAsync(StoreSession db);
 
-    /// <summary>After a restart of the store everybody gets his lock back first.</summary>
+    /// <summary>False while the other nodes may still be retaking their locks after a restart of the database.</summary>
     protected abstract bool MayProveCrashes(StoreSession db);
 
-    /// <summary>Takes the lock of another life, which proves that its process has ended; null if somebody holds it. To be held until the transaction ends.</summary>
+    /// <summary>
+    /// Takes the lock of another incarnation, which proves that its process has ended; null if the lock is held. Keep
+    /// the result until the transaction ends.
+    /// </summary>
     protected abstract Task<IDisposable?> ProveCrashAsync(StoreSession db, Incarnation incarnation);
 
-    /// <summary>The pulse of a life, where the store's row does not have it.</summary>
+    /// <summary>The heartbeat of an incarnation, for a database that does not keep it in the row.</summary>
     protected virtual long HeartbeatOf(long incarnationId, long stored) => stored;
 
-    /// <summary>False: it is in another state by now.</summary>
+    /// <summary>Returns false if its state has changed in the meantime.</summary>
     private async Task<bool> MarkDownAsync(StoreSession db, Incarnation incarnation, DownReason reason, string inputs)
     {
         var why = $"{DownReasons.Text(reason)}, says {Self!.Name}";
-        if (await db.RunAsync($"UPDATE {Incarnations} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state = @state",
+        if (await db.RunAsync(
+            $"UPDATE {Incarnations} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster}) WHERE id = @id AND state = @state",
             ("why", why), ("id", incarnation.Id), ("state", StoredState.Of(incarnation.State))).ConfigureAwait(false) == 0) return false;
         await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1").ConfigureAwait(false);
         if (incarnation.State == IncarnationState.Up)
             await new EventTable(Store, db)
-                .AddAsync(new($"out-{incarnation.Id}", ClusterEvent.Lost, incarnation.Name, $"{incarnation.Name} is lost: {why}") { Inputs = inputs }).ConfigureAwait(false);
+                .AddAsync(new($"out-{incarnation.Id}", ClusterEvent.Lost, incarnation.Name, $"{incarnation.Name} is lost: {why}") { Inputs = inputs })
+                .ConfigureAwait(false);
         return true;
     }
 
-    /// <summary>Whoever is out decides nothing any more.</summary>
+    /// <summary>An incarnation that is down makes no more decisions.</summary>
     private async Task<bool> MayDecideAsync(StoreSession db, bool mustBeUp) =>
         await db.AskAsync($"SELECT state FROM {Incarnations} WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false) is string state
         && (mustBeUp ? state == StoredState.Up : state != StoredState.Down);
@@ -229,7 +264,9 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     {
         var (snapshot, version) = await ReadIncarnationsAsync(db).ConfigureAwait(false);
         if (_live?.Version != version) _live = await new SettingTable(Store, db).ReadAsync().ConfigureAwait(false);
-        return snapshot with { Live = _live, Incarnations = [.. snapshot.Incarnations.Select(row => _live.Options.Modes.TryGetValue(row.Name, out var mode) ? row with { Mode = mode } : row)] };
+        var modes = _live.Options.Modes;
+        var rows = snapshot.Incarnations.Select(row => modes.TryGetValue(row.Name, out var mode) ? row with { Mode = mode } : row);
+        return snapshot with { Live = _live, Incarnations = [.. rows] };
     }
 
     private async Task<(MembershipSnapshot Snapshot, long SettingsVersion)> ReadIncarnationsAsync(StoreSession db)
@@ -277,7 +314,8 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         try
         {
             await Store.Reach().ConfigureAwait(false);
-            ObjectDisposedException.ThrowIf(_isClosed, this); // Opened again, it would take back the lock of a life that has ended.
+            // A new connection would retake the lock of an incarnation that has ended.
+            ObjectDisposedException.ThrowIf(_isClosed, this);
             if (_connection is null)
             {
                 _connection = await Task.Run(() => Store.OpenAsync(SessionKind.Prompt)).ConfigureAwait(false);
@@ -288,7 +326,8 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         }
         catch (Exception cause) when (StoreUnavailableException.IsCause(cause))
         {
-            if (_connection is not null) await _connection.DisposeAsync().ConfigureAwait(false); // Whatever it was in the middle of is undone.
+            // Closing the connection rolls back an open transaction.
+            if (_connection is not null) await _connection.DisposeAsync().ConfigureAwait(false);
             (_connection, _live) = (null, null); // A standby may have other settings under the same version.
             throw new StoreUnavailableException(StoreErrors.WithCauses(cause), cause);
         }

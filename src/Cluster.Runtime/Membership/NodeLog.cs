@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Log lines of a node's life, ids 1000 to 1099.</summary>
+/// <summary>Log lines of a node, ids 1000 to 1099. The names of the methods are the names of the log events.</summary>
 internal static partial class NodeLog
 {
     [LoggerMessage(1001, LogLevel.Information, "Node {Name} starts on {Store}, links at {Address}")]

@@ -4,10 +4,15 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Tables by which nodes meet. The same statements for both databases; each may be run again.</summary>
+/// <summary>
+/// The tables of membership and controllers. The statements are idempotent, and the same for both databases.
+/// </summary>
 internal static class NodeSchema
 {
-    /// <summary>Stays 1 for as long as older releases may share the database: they refuse a higher one. Changes are migrations.</summary>
+    /// <summary>
+    /// Stays 1 while older releases may share the database, because they reject a higher version. Changes are
+    /// migrations.
+    /// </summary>
     public const int Version = 1;
 
     public static readonly Migration First = new("nodes", 1, store => Statements(store));

@@ -20,7 +20,7 @@ internal sealed class NodeState : INodeView
     private volatile bool _isReady;
     private volatile bool _isStopping;
 
-    /// <param name="options">Without faults.</param>
+    /// <param name="options">Validated options.</param>
     /// <param name="ownsCluster">The value of <see cref="OwnsCluster"/>.</param>
     public NodeState(RuntimeOptions options, bool ownsCluster)
     {
@@ -54,7 +54,7 @@ internal sealed class NodeState : INodeView
     /// <summary>Can be changed until the actor system starts.</summary>
     public NodeTimes Times { get; set; }
 
-    /// <summary>Words that this node announces in the membership table. Can be added to until the actor system starts.</summary>
+    /// <summary>What this node announces in the membership table. Can be added to until the actor system starts.</summary>
     public HashSet<string> Capabilities { get; } = [];
 
     /// <summary>Null before the actor system runs.</summary>
@@ -63,7 +63,7 @@ internal sealed class NodeState : INodeView
     /// <summary>Null before the database is prepared.</summary>
     public StoreOrigin? Origin { get; set; }
 
-    /// <summary>Null before the node looks for the others.</summary>
+    /// <summary>Null until the node begins to join.</summary>
     public MembershipAgent? Membership { get => _membership; set => _membership = value; }
 
     /// <summary>How this incarnation ended by itself; null while it has not.</summary>
@@ -122,10 +122,12 @@ internal sealed class NodeState : INodeView
         Participants.FirstOrDefault(incarnation => incarnation.State != IncarnationState.Down && !incarnation.Has(capability))?.Name;
 
     /// <summary>The address of an incarnation's actor system; null if it is no member any more, or not known yet.</summary>
-    public string? AddressOf(long incarnationId) => Snapshot.Find(incarnationId) is { State: IncarnationState.Up } known ? known.Address : null;
+    public string? AddressOf(long incarnationId) =>
+        Snapshot.Find(incarnationId) is { State: IncarnationState.Up } known ? known.Address : null;
 
-    /// <summary>Whether this node's own failure detector hears a member.</summary>
-    public bool CanReach(Incarnation incarnation) => incarnation.State == IncarnationState.Up && _membership is { } own && own.IsReachable(incarnation);
+    /// <summary>Whether a member is reachable according to this node's failure detector.</summary>
+    public bool CanReach(Incarnation incarnation) =>
+        incarnation.State == IncarnationState.Up && _membership is { } own && own.IsReachable(incarnation);
 
     /// <summary>The row with which this node registers.</summary>
     public Incarnation NewRow(Cluster cluster) => Incarnation.Of(cluster, Name).With(Options, Capabilities);

@@ -7,7 +7,7 @@ internal sealed class OriginalClusterWait(Func<string, Task<bool>> listens)
 {
     private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(8);
 
-    /// <summary>What listens may be no node at all, or one of 54aa57a, which never answers.</summary>
+    /// <summary>The listener may not be a node at all, or one of 0.2.0, which never answers.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<long, Task<bool>> _probes = [];
@@ -19,10 +19,13 @@ internal sealed class OriginalClusterWait(Func<string, Task<bool>> listens)
         var waited = now - (_beganAt ??= now);
         if (waited >= Longest) return false;
 
-        // A second row with the address is of a node that has moved with the database.
-        var silent = snapshot.Members.Where(member => !monitor.HasHeartbeat(member) && snapshot.Incarnations.Count(incarnation => incarnation.Address == member.Address
-            && incarnation.State != IncarnationState.Down) == 1).ToList();
+        // A second row with the same address belongs to a node that has moved with the database.
+        var silent = snapshot.Members
+            .Where(member => !monitor.HasHeartbeat(member)
+                && snapshot.Incarnations.Count(row => row.Address == member.Address && row.State != IncarnationState.Down) == 1)
+            .ToList();
         foreach (var member in silent.Where(member => !_probes.ContainsKey(member.Id))) _probes[member.Id] = listens(member.Address);
-        return waited < Shortest || silent.Exists(member => _probes[member.Id] is not { IsCompletedSuccessfully: true, Result: false });
+        return waited < Shortest
+            || silent.Exists(member => _probes[member.Id] is not { IsCompletedSuccessfully: true, Result: false });
     }
 }

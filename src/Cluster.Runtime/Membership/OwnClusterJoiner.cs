@@ -5,15 +5,15 @@ using Akka.Cluster;
 namespace ActorCluster.Membership;
 
 /// <summary>Carries out what <see cref="JoinStep"/> decides, until this node is a member.</summary>
-/// <remarks>Not thread-safe, but for <see cref="WaitsFor"/>.</remarks>
+/// <remarks>Not thread-safe, except for <see cref="WaitsFor"/>.</remarks>
 internal sealed class OwnClusterJoiner(
-    ActorSystem system, Cluster cluster, MembershipTable table, Incarnation self, SharedSettings settings, IReadOnlyList<string> secretFingerprints, RuntimeOptions options,
-    Task warmUp, OriginalClusterWait? original) : IJoiner
+    ActorSystem system, Cluster cluster, MembershipTable table, Incarnation self, SharedSettings settings,
+    IReadOnlyList<string> secretFingerprints, RuntimeOptions options, Task warmUp, OriginalClusterWait? original) : IJoiner
 {
-    /// <summary>A member that does not let this node in within that time is asked again, or another one.</summary>
+    /// <summary>If a member has not admitted this node by then, the request is sent again.</summary>
     private static readonly TimeSpan AdmittedWithin = TimeSpan.FromSeconds(2);
 
-    /// <summary>Most waits are over before an operator could read of them.</summary>
+    /// <summary>Most waits end before an operator could read about them.</summary>
     private static readonly TimeSpan WorthLoggingAfter = TimeSpan.FromSeconds(3);
 
     private readonly ReachabilityProbe _reachability = new(system);
@@ -27,7 +27,7 @@ internal sealed class OwnClusterJoiner(
 
     public string? WaitsFor => _waitsFor;
 
-    // With another secret it would get no answer, and is meant to be a cluster of its own.
+    // A node with another secret would get no answer, and is meant to form a separate cluster.
     public bool SuspendsDowning(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now) =>
         original is not null && secretFingerprints.Contains(snapshot.SecretFingerprint) && original.Lasts(snapshot, monitor, now);
 
@@ -41,8 +41,10 @@ internal sealed class OwnClusterJoiner(
         }
         if (!cluster.State.Members.IsEmpty)
         {
-            // Let in, but not up yet: that takes a member that is.
-            return snapshot.Find(self.Id) is { State: IncarnationState.Bootstrapping } || snapshot.Members.Any() ? new JoinOutcome() : new JoinOutcome(End: Restart("everybody whom it joined is gone"));
+            // Admitted, but not up yet. That requires a member that is up.
+            return snapshot.Find(self.Id) is { State: IncarnationState.Bootstrapping } || snapshot.Members.Any()
+                ? new JoinOutcome()
+                : new JoinOutcome(End: Restart("everybody whom it joined is gone"));
         }
         if (snapshot.Find(self.Id) is { State: IncarnationState.Bootstrapping })
         {
@@ -61,22 +63,35 @@ internal sealed class OwnClusterJoiner(
                 Restarts: false));
         }
 
-        if (snapshot.Live.Refusal(snapshot.Members.Any()) is { } rejection) return new JoinOutcome(End: new NodeEnd(ExitCodes.Refused, rejection, Restarts: false));
-        switch (JoinStep.WithoutVoters(snapshot, self, options.Downing.Role, options.HostList) ?? JoinStep.Next(snapshot, self, settings, secretFingerprints, monitor, _reachability.IsReachable))
+        if (snapshot.Live.Refusal(snapshot.Members.Any()) is { } rejection)
+            return new JoinOutcome(End: new NodeEnd(ExitCodes.Refused, rejection, Restarts: false));
+        var step = JoinStep.WithoutVoters(snapshot, self, options.Downing.Role, options.HostList)
+            ?? JoinStep.Next(snapshot, self, settings, secretFingerprints, monitor, _reachability.IsReachable);
+        switch (step)
         {
             case JoinStep.Reject(var why):
                 return new JoinOutcome(End: new NodeEnd(ExitCodes.Refused, why, Restarts: false));
             case JoinStep.Bootstrap:
-                await table.BootstrapAsync(Guid.NewGuid().ToString("n"), settings.ToString(), secretFingerprints[0]).ConfigureAwait(false);
-                return new JoinOutcome(); // The next look tells who founds.
+                await table.BootstrapAsync(
+                    Guid.NewGuid().ToString("n"), settings.ToString(), secretFingerprints[0]).ConfigureAwait(false);
+                return new JoinOutcome(); // The next read shows which node bootstraps.
             case JoinStep.Join(var member):
-                if (!warmUp.IsCompleted) return new JoinOutcome(); // Coordinators wait for a member from the moment that it is one, so its regions must follow at once.
+                // Coordinators wait for a node as soon as it is a member, so its regions must start at once.
+                if (!warmUp.IsCompleted) return new JoinOutcome();
                 if (member.Id == _asked && now - _askedAt < AdmittedWithin) return new JoinOutcome();
-                (_joins, _asked, _askedAt, _waitsFor) = (snapshot.Cluster, member.Id, now, null);
+                _joins = snapshot.Cluster;
+                _asked = member.Id;
+                _askedAt = now;
+                _waitsFor = null;
                 cluster.Join(Address.Parse(member.Address));
                 return new JoinOutcome();
             case JoinStep.Wait(var reason):
-                if (_waitsFor != reason) (_waitsFor, _waitsSince, _isLogged) = (reason, now, false);
+                if (_waitsFor != reason)
+                {
+                    _waitsFor = reason;
+                    _waitsSince = now;
+                    _isLogged = false;
+                }
                 if (_isLogged || now - _waitsSince < WorthLoggingAfter) return new JoinOutcome();
                 _isLogged = true;
                 return new JoinOutcome(WaitReason: reason);

@@ -4,7 +4,10 @@ using Npgsql;
 
 namespace ActorCluster.Membership;
 
-/// <summary>On PostgreSQL a life's lock is an advisory one of its connection: the server gives it up when the process, or its machine, is gone.</summary>
+/// <summary>
+/// On PostgreSQL, an incarnation holds an advisory lock on its connection. The server releases it when the process or
+/// its machine is gone.
+/// </summary>
 internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes times) : MembershipTable(store)
 {
     private long _openedAt;
@@ -25,11 +28,14 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
         return transaction;
     }
 
-    /// <remarks>The server may still believe in the connection before this one: then that one holds the lock, and this one asks again at the next pulse.</remarks>
+    /// <remarks>
+    /// The previous connection may still hold the lock, until the server notices its loss. The next heartbeat then
+    /// tries again.
+    /// </remarks>
     protected override async Task TakeLockAsync(StoreSession db) =>
         _holdsLock = await db.AskAsync("SELECT pg_try_advisory_lock(@id)", ("id", Self!.Id)).ConfigureAwait(false) is true;
 
-    protected override void ReleaseLock() => _holdsLock = false; // With the connection.
+    protected override void ReleaseLock() => _holdsLock = false; // Closing the connection has released it.
 
     protected override async Task WriteHeartbeatAsync(StoreSession db)
     {
@@ -42,9 +48,11 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
     protected override bool MayProveCrashes(StoreSession db) => Stopwatch.GetElapsedTime(_openedAt) >= times.LocksRetakenWithin;
 
     protected override async Task<IDisposable?> ProveCrashAsync(StoreSession db, Incarnation incarnation) =>
-        await db.AskAsync("SELECT pg_try_advisory_xact_lock(@id)", ("id", incarnation.Id)).ConfigureAwait(false) is true ? new EndsWithTransaction() : null;
+        await db.AskAsync("SELECT pg_try_advisory_xact_lock(@id)", ("id", incarnation.Id)).ConfigureAwait(false) is true
+            ? new EndsWithTransaction()
+            : null;
 
-    /// <summary>Changes when a standby is promoted; empty where the service does not tell.</summary>
+    /// <summary>Changes when a standby is promoted; empty if the service does not tell.</summary>
     /// <exception cref="NpgsqlException">Any other failure, such as the server's shutdown.</exception>
     public static async Task<string> TimelineAsync(StoreSession db)
     {

@@ -5,26 +5,35 @@ using Akka.Remote;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Asks members whether their actor systems answer this one, before it joins them.</summary>
+/// <summary>Checks that the actor systems of the members answer this node, before it joins them.</summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class ReachabilityProbe(ActorSystem system)
 {
     private static readonly TimeSpan AnswersWithin = TimeSpan.FromSeconds(2);
 
-    /// <summary>A link may be cut while this node waits for somebody else.</summary>
+    /// <summary>Answers expire, because a link may fail while this node waits for another member.</summary>
     private static readonly TimeSpan AnswerValidFor = TimeSpan.FromSeconds(3);
 
-    /// <summary>After a cut a connection may stand, and beat, while nobody reads its messages. Akka.Remote keeps it for ever.</summary>
+    /// <summary>
+    /// After a network partition, a connection may exchange heartbeats while nobody reads its messages. Akka.Remote
+    /// never closes it.
+    /// </summary>
     private static readonly TimeSpan ReconnectsAfter = 3 * AnswersWithin;
 
-    /// <summary>On a machine that is overloaded a handshake takes longer than that, and each new one adds to the load: so the wait doubles.</summary>
+    /// <summary>
+    /// On an overloaded machine a handshake takes longer, and each new one adds load, so the wait doubles this many
+    /// times.
+    /// </summary>
     private const int DoubledMax = 2;
 
     private readonly Dictionary<long, (long Since, int Dialled)> _missed = [];
     private readonly Dictionary<long, (Task Answer, long AskedAt)> _asked = [];
     private readonly ConcurrentDictionary<long, long> _answered = new();
 
-    /// <summary>True if it has answered lately. It is asked again before that is over, so that there is a moment at which it holds for all.</summary>
+    /// <summary>
+    /// True if the member has answered recently. It is asked again before its answer expires, so that all answers can
+    /// be valid at the same moment.
+    /// </summary>
     public bool IsReachable(Incarnation incarnation)
     {
         var has = _answered.TryGetValue(incarnation.Id, out var at) && Stopwatch.GetElapsedTime(at) < AnswerValidFor;
@@ -36,9 +45,12 @@ internal sealed class ReachabilityProbe(ActorSystem system)
             && Stopwatch.GetElapsedTime(since) > ReconnectsAfter * (1 << dialled))
         {
             _missed[incarnation.Id] = (Stopwatch.GetTimestamp(), Math.Min(dialled + 1, DoubledMax));
-            ((IRemoteActorRefProvider)((ExtendedActorSystem)system).Provider).Quarantine(Address.Parse(incarnation.Address), uid: null); // Without a UID it only hangs up.
+            // Without a UID, this only closes the connection.
+            ((IRemoteActorRefProvider)((ExtendedActorSystem)system).Provider)
+                .Quarantine(Address.Parse(incarnation.Address), uid: null);
         }
-        if (!_asked.TryGetValue(incarnation.Id, out var asked) || (asked.Answer.IsCompleted && (!has || Stopwatch.GetElapsedTime(asked.AskedAt) > AnswerValidFor / 3)))
+        if (!_asked.TryGetValue(incarnation.Id, out var asked)
+            || (asked.Answer.IsCompleted && (!has || Stopwatch.GetElapsedTime(asked.AskedAt) > AnswerValidFor / 3)))
             _asked[incarnation.Id] = (AskAsync(incarnation), Stopwatch.GetTimestamp());
         return has;
     }

@@ -11,13 +11,17 @@ internal static class SameDatabase
     private const string ActorName = "actorcluster-same-database";
     private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(5);
 
-    public static void Serve(ActorSystem system, MembershipTable table) => system.ActorOf(Props.Create(() => new Responder(table)), ActorName);
+    public static void Serve(ActorSystem system, MembershipTable table) =>
+        system.ActorOf(Props.Create(() => new Responder(table)), ActorName);
 
-    /// <summary>A member whose database lacks this node's row; null for none. Members that do not answer are passed over.</summary>
+    /// <summary>
+    /// A member whose database lacks this node's row; null if there is none. Members that do not answer are skipped.
+    /// </summary>
     public static async Task<Address?> FindMemberOnOtherDatabaseAsync(ActorSystem system, Incarnation self)
     {
         var cluster = Cluster.Get(system);
-        var others = cluster.State.Members.Except(cluster.State.Unreachable).Where(member => member.UniqueAddress != cluster.SelfUniqueAddress).ToList();
+        var others = cluster.State.Members.Except(cluster.State.Unreachable)
+            .Where(member => member.UniqueAddress != cluster.SelfUniqueAddress).ToList();
         var lacksRow = await Task.WhenAll(others.Select(member => LacksRowAsync(system, member.Address, self))).ConfigureAwait(false);
         return others.Where((_, i) => lacksRow[i]).FirstOrDefault()?.Address;
     }
@@ -27,7 +31,8 @@ internal static class SameDatabase
         try
         {
             // A member without ActorCluster answers this by itself, and logs no dead letter.
-            var found = await system.ActorSelection($"{member}/user/{ActorName}").Ask<ActorIdentity>(new Identify(null), AnswerWithin).ConfigureAwait(false);
+            var found = await system.ActorSelection($"{member}/user/{ActorName}")
+                .Ask<ActorIdentity>(new Identify(null), AnswerWithin).ConfigureAwait(false);
             return found.Subject is { } responder && await responder.Ask<int>(self.Id, AnswerWithin).ConfigureAwait(false) == 0;
         }
         catch (AskTimeoutException)
@@ -48,7 +53,8 @@ internal static class SameDatabase
         {
             try
             {
-                asker.Tell((await table.ReadAsync().ConfigureAwait(false)).Incarnations.Count(incarnation => incarnation.Id == id), ActorRefs.NoSender);
+                var snapshot = await table.ReadAsync().ConfigureAwait(false);
+                asker.Tell(snapshot.Incarnations.Count(row => row.Id == id), ActorRefs.NoSender);
             }
             catch (StoreUnavailableException)
             {

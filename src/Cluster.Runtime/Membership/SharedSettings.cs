@@ -2,19 +2,25 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Settings that all nodes of a cluster must share: the node that makes the cluster writes them, later ones are held to them.</summary>
+/// <summary>
+/// Settings that all nodes must agree on. The node that bootstraps the cluster stores them, and later nodes must match.
+/// </summary>
 internal sealed record SharedSettings(ImmutableSortedDictionary<string, string> Values)
 {
-    /// <summary>As the store keeps them: <c>key=value</c>, separated by semicolons.</summary>
+    /// <summary>The stored format: <c>key=value</c>, separated by semicolons.</summary>
     public override string ToString() => string.Join(';', Values.Select(v => $"{v.Key}={v.Value}"));
 
-    /// <summary>Where this node says otherwise, in words that mend it; null for nowhere. A key that only one side knows is of another release and says nothing.</summary>
+    /// <summary>
+    /// The first setting in which this node differs, with the fix; null if there is none. A key that only one side
+    /// knows belongs to another release, and is ignored.
+    /// </summary>
     public string? DifferenceTo(string cluster)
     {
         foreach (var pair in cluster.Split(';', StringSplitOptions.RemoveEmptyEntries))
         {
             var (key, value) = (pair[..pair.IndexOf('=', StringComparison.Ordinal)], pair[(pair.IndexOf('=', StringComparison.Ordinal) + 1)..]);
-            if (Values.TryGetValue(key, out var own) && own != value) return $"{key} is {own} on this node and {value} in the cluster, where all nodes must have the same. Give this node {value}.";
+            if (Values.TryGetValue(key, out var own) && own != value)
+                return $"{key} is {own} on this node and {value} in the cluster, where all nodes must have the same. Give this node {value}.";
         }
         return null;
     }

@@ -6,10 +6,13 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Membership;
 
-/// <summary>On SQLite a life's lock is a file beside the database, which the kernel gives up when the process ends. The pulse is a file too: writers of messages must not hold it up.</summary>
+/// <summary>
+/// On SQLite, an incarnation locks a file beside the database, and the kernel releases the lock when the process ends.
+/// The heartbeat is a file too, so that writers of messages cannot delay it.
+/// </summary>
 internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTable(store)
 {
-    /// <summary>On Windows who reads a pulse would else keep its owner from writing it.</summary>
+    /// <summary>Otherwise, on Windows, a reader of a heartbeat would block its writer.</summary>
     private const FileShare WithAll = FileShare.ReadWrite | FileShare.Delete;
 
     private readonly string _folder = FolderOf(store);
@@ -17,16 +20,20 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
     private FileStream? _lock;
     private long _heartbeat;
 
-    /// <summary>Where the files of the lives lie: beside the file itself, or who came by a symbolic link would find no lock of the others, and take them for dead.</summary>
+    /// <summary>
+    /// The folder of the locks and heartbeats. Symbolic links are resolved: otherwise a node that uses one would not
+    /// find the others' locks, and would conclude that they have crashed.
+    /// </summary>
     public static string FolderOf(StoreAddress store)
     {
         var file = new FileInfo(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource);
         return (file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true)!).FullName + ".lives";
     }
 
-    public static string LockOf(StoreAddress store, long incarnationId) => Path.Combine(FolderOf(store), incarnationId.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
+    public static string LockOf(StoreAddress store, long incarnationId) =>
+        Path.Combine(FolderOf(store), incarnationId.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
 
-    /// <remarks>Writes at once, so that nobody else decides meanwhile.</remarks>
+    /// <remarks>Takes the write lock at once, so that no other node decides in the meantime.</remarks>
     protected override async Task<StoreTransaction> BeginAsync(StoreSession db)
     {
         await _writers.EnterAsync().ConfigureAwait(false);
@@ -68,7 +75,8 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
         {
             using var file = File.OpenHandle(HeartbeatFileOf(incarnationId), share: WithAll);
             Span<byte> bytes = stackalloc byte[sizeof(long)];
-            return RandomAccess.Read(file, bytes, 0) == sizeof(long) ? BinaryPrimitives.ReadInt64LittleEndian(bytes) : -1; // Caught in the middle of a write: it lives.
+            // A short read means that it is being written, so its owner is running.
+            return RandomAccess.Read(file, bytes, 0) == sizeof(long) ? BinaryPrimitives.ReadInt64LittleEndian(bytes) : -1;
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
@@ -82,24 +90,26 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
     {
         FileStream? taken = null;
         try { taken = Take(incarnation.Id, FileMode.Open); }
-        catch (FileNotFoundException) { } // Given back in good order.
+        catch (FileNotFoundException) { } // It has left gracefully.
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException) { return Task.FromResult<IDisposable?>(null); }
         return Task.FromResult<IDisposable?>(new LeftoverFiles(this, incarnation.Id, taken));
     }
 
     private string LockOf(long incarnationId) => LockOf(Store, incarnationId);
 
-    private string HeartbeatFileOf(long incarnationId) => Path.Combine(_folder, incarnationId.ToString("x16", CultureInfo.InvariantCulture) + ".pulse");
+    private string HeartbeatFileOf(long incarnationId) =>
+        Path.Combine(_folder, incarnationId.ToString("x16", CultureInfo.InvariantCulture) + ".pulse");
 
-    /// <exception cref="IOException">Somebody holds it.</exception>
-    private FileStream Take(long incarnationId, FileMode mode) => new(LockOf(incarnationId), mode, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
+    /// <exception cref="IOException">Another process holds the lock.</exception>
+    private FileStream Take(long incarnationId, FileMode mode) =>
+        new(LockOf(incarnationId), mode, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
 
-    /// <summary>The files of a life that has ended. Nobody takes a life's lock twice.</summary>
+    /// <summary>Deletes the files of an incarnation that has ended. Its lock is never taken again.</summary>
     private sealed class LeftoverFiles(SqliteMembershipTable place, long incarnationId, FileStream? held) : IDisposable
     {
         public void Dispose()
         {
-            held?.Dispose(); // Windows deletes no file that is open.
+            held?.Dispose(); // Windows cannot delete an open file.
             try
             {
                 File.Delete(place.HeartbeatFileOf(incarnationId));
@@ -107,7 +117,7 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
             }
             catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
             {
-                // Somebody is looking at it. One that is left locks nothing.
+                // Another node has the file open. A leftover file locks nothing.
             }
         }
     }

@@ -5,10 +5,13 @@ using System.Text;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Makes tokens that say something and prove that a node of this cluster said it: HMAC-SHA256 under a key derived from the cluster secret.</summary>
-/// <remarks>Any node makes them and any node checks them; nothing is kept. While the secret is rotated, those of both secrets are good. What they say can be read by whoever has them.</remarks>
+/// <summary>Signs and verifies tokens with HMAC-SHA256, under a key derived from the cluster secret.</summary>
+/// <remarks>
+/// Any node can issue and verify them, and nothing is stored. During a rotation, tokens of both secrets are valid. The
+/// payload is not encrypted.
+/// </remarks>
 /// <param name="secrets">The first one signs. While there is none yet, no token is valid.</param>
-/// <param name="purpose">A token for one is none for another.</param>
+/// <param name="purpose">A token is valid only for the purpose for which it was issued.</param>
 internal sealed class TokenSeal(Func<ImmutableArray<string>> secrets, string purpose)
 {
     private const int SignatureBytes = 32;
@@ -30,13 +33,17 @@ internal sealed class TokenSeal(Func<ImmutableArray<string>> secrets, string pur
         return Base64Url.EncodeToString(token);
     }
 
-    /// <summary>What a token says; null where no node of this cluster made it.</summary>
+    /// <summary>The payload of a token; null if no node of this cluster has signed it.</summary>
     public byte[]? Open(string token)
     {
         byte[] bytes;
         try { bytes = Base64Url.DecodeFromChars(token); }
         catch (FormatException) { return null; }
-        return bytes.Length >= SignatureBytes && Keys.Any(key => CryptographicOperations.FixedTimeEquals(HMACSHA256.HashData(key, bytes.AsSpan(..^SignatureBytes)), bytes.AsSpan(^SignatureBytes..))) ? bytes[..^SignatureBytes] : null;
+        if (bytes.Length < SignatureBytes) return null;
+        var payload = bytes[..^SignatureBytes];
+        var isSigned = Keys.Any(
+            key => CryptographicOperations.FixedTimeEquals(HMACSHA256.HashData(key, payload), bytes.AsSpan(^SignatureBytes..)));
+        return isSigned ? payload : null;
     }
 
     private byte[] KeyOf(string secret) =>

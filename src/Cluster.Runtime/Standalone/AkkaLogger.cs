@@ -5,7 +5,7 @@ using LogLevel = Microsoft.Extensions.Logging.LogLevel;
 
 namespace ActorCluster.Standalone;
 
-/// <summary>Puts a life's lines into the log of an actor system that has no host.</summary>
+/// <summary>Writes a node's log lines to an actor system that has no host.</summary>
 internal sealed class AkkaLogger(ILoggingAdapter log) : ILogger
 {
     public IDisposable? BeginScope<TState>(TState state)

@@ -4,8 +4,11 @@ using Akka.Cluster;
 
 namespace ActorCluster.Standalone;
 
-/// <summary>Writes into the store that a node has joined by means of its own, unless another cluster is there.</summary>
-internal sealed class StandaloneJoiner(Cluster cluster, MembershipTable table, Incarnation self, SharedSettings settings, NodeTimes times) : IJoiner
+/// <summary>
+/// Records in the membership table that a node has joined by its own means, unless another cluster uses the table.
+/// </summary>
+internal sealed class StandaloneJoiner(
+    Cluster cluster, MembershipTable table, Incarnation self, SharedSettings settings, NodeTimes times) : IJoiner
 {
     private TimeSpan? _missesSince;
 
@@ -19,13 +22,15 @@ internal sealed class StandaloneJoiner(Cluster cluster, MembershipTable table, I
             if (!snapshot.Members.Any())
             {
                 await table.BootstrapAsync(Guid.NewGuid().ToString("n"), settings.ToString(), "").ConfigureAwait(false);
-                return default; // The next look tells who founds.
+                return default; // The next read shows which node bootstraps.
             }
             if (snapshot.Members.FirstOrDefault(row => monitor.UnreachableFor(row) is not null) is { } other)
             {
-                // One that has ended is declared out in less time.
+                // A member that has ended would have been downed within this time.
                 _missesSince ??= now;
-                return now - _missesSince < times.SilentAfter + times.UnresponsiveAfter ? default : Ends(ExitCodes.Down, $"{other.Name} is a member according to the database but is unreachable from here: there is another cluster");
+                return now - _missesSince < times.SilentAfter + times.UnresponsiveAfter
+                    ? default
+                    : Ends(ExitCodes.Down, $"{other.Name} is a member according to the database but is unreachable from here: there is another cluster");
             }
             if (settings.DifferenceTo(snapshot.Settings) is { } difference) return Ends(ExitCodes.Refused, difference);
         }

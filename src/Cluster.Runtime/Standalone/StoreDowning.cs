@@ -10,7 +10,10 @@ using LogLevel = Microsoft.Extensions.Logging.LogLevel;
 
 namespace ActorCluster.Standalone;
 
-/// <summary>Gives a plain member a life in the store, and ends the member with it.</summary>
+/// <summary>
+/// Gives a member of a plain Akka.NET cluster an incarnation in the membership table, and stops the member when that
+/// ends.
+/// </summary>
 internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, DowningRules rules) : UntypedActor
 {
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250);
@@ -49,12 +52,15 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
             using var witnesses = new Witnesses(options.Downing.WitnessList, _log);
             var setup = NodeSetup.Of(_system);
             var table = MembershipTable.At(store, _times);
-            var self = setup?.Node.NewRow(cluster) ?? Incarnation.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}");
+            var self = setup?.Node.NewRow(cluster)
+                ?? Incarnation.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}");
             var joiner = new StandaloneJoiner(cluster, table, self, rules.Shared(options.Downing), _times);
-            await using var membership = _membership = new MembershipAgent(_system, table, self, joiner, rules with { WitnessesSeen = witnesses.SeenWithin }, _times, _log);
+            await using var membership = _membership = new MembershipAgent(
+                _system, table, self, joiner, rules with { WitnessesSeen = witnesses.SeenWithin }, _times, _log);
             membership.Start();
             setup?.OfDowningProvider.SetResult((membership, identity.Value));
-            if (await Task.WhenAny(membership.Ended, Task.Delay(Timeout.Infinite, _stop.Token)).ConfigureAwait(false) == membership.Ended) Stop();
+            if (await Task.WhenAny(membership.Ended, Task.Delay(Timeout.Infinite, _stop.Token)).ConfigureAwait(false) == membership.Ended)
+                Stop();
         }
         catch (ClusterStartException rejection)
         {
@@ -64,18 +70,20 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         }
         catch (OperationCanceledException)
         {
-            // The system has ended before the store answered.
+            // The actor system has terminated before the database answered.
         }
     }
 
-    /// <summary>Beside the life's own loop, which may hang in a call to the store.</summary>
+    /// <summary>Runs beside the agent's loop, which may hang in a call to the database.</summary>
     private async Task GuardAsync()
     {
         for (var started = Stopwatch.GetTimestamp(); !_stop.IsCancellationRequested; await Task.Delay(Tick).ConfigureAwait(false))
         {
             var unreachable = cluster.State.Members
-                .Where(m => m.Status is not (MemberStatus.Down or MemberStatus.Exiting) && !cluster.FailureDetector.IsAvailable(m.Address)).Select(m => m.UniqueAddress).ToList();
-            // Nothing fences the actors of a plain system, and whoever is not heard may have the store.
+                .Where(m => m.Status is not (MemberStatus.Down or MemberStatus.Exiting)
+                    && !cluster.FailureDetector.IsAvailable(m.Address))
+                .Select(m => m.UniqueAddress).ToList();
+            // Nothing fences the actors of a plain system, and the unreachable nodes may still reach the database.
             if (unreachable.Count > 0 && Stopwatch.GetElapsedTime(_membership?.ReadAt ?? started) >= _times.UnresponsiveAfter)
             {
                 _log.Ends($"it can reach neither the database nor {unreachable[0].Address}, so others may continue without it");
@@ -88,32 +96,40 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         }
     }
 
-    /// <summary>A plain system has no doctor.</summary>
+    /// <summary>A plain system runs no diagnostics.</summary>
     private void WarnOfSettings(List<Incarnation> members)
     {
-        foreach (var danger in SettingsChecks.OfDowning(options.Downing, rules.Resolver, members).Append(SettingsChecks.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count)))
+        foreach (var danger in SettingsChecks.OfDowning(options.Downing, rules.Resolver, members)
+            .Append(SettingsChecks.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count)))
             if (danger is not null && _logged.Add(danger)) _log.Found(LogLevel.Warning, danger);
     }
 
-    /// <summary>A member that went before it had a row cannot be declared out there, and would keep all others from coming and going.</summary>
+    /// <summary>
+    /// A member that failed before it had a row cannot be downed in the table, and would keep all others from joining
+    /// and leaving.
+    /// </summary>
     private void DownUnregistered(List<UniqueAddress> unreachable)
     {
         foreach (var back in _unregistered.Keys.Except(unreachable).ToList()) _unregistered.Remove(back);
         foreach (var member in unreachable)
-            if (!_unregistered.TryAdd(member, Stopwatch.GetTimestamp()) && Stopwatch.GetElapsedTime(_unregistered[member]) >= 2 * _times.SilentAfter) cluster.Down(member.Address);
+            if (!_unregistered.TryAdd(member, Stopwatch.GetTimestamp())
+                && Stopwatch.GetElapsedTime(_unregistered[member]) >= 2 * _times.SilentAfter)
+                cluster.Down(member.Address);
     }
 
     private void Stop()
     {
         if (cluster.IsTerminated) return;
         cluster.Down(cluster.SelfAddress);
-        if (cluster.Settings.RunCoordinatedShutdownWhenDown) _ = CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
+        if (cluster.Settings.RunCoordinatedShutdownWhenDown)
+            _ = CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
     }
 
     private sealed class DatabaseIdentity(StoreAddress store) : IPreparationStep
     {
         public string Value { get; private set; } = "";
 
-        public async Task BeforeMigrationsAsync(StoreSession db) => Value = await StoreOrigin.PlaceOfAsync(db, store).ConfigureAwait(false);
+        public async Task BeforeMigrationsAsync(StoreSession db) =>
+            Value = await StoreOrigin.PlaceOfAsync(db, store).ConfigureAwait(false);
     }
 }

@@ -20,7 +20,8 @@ public sealed class StoreDowningProvider : IDowningProvider
         ArgumentNullException.ThrowIfNull(system);
         var config = system.Settings.Config;
         var options = StandaloneOptions.Of(config, NodeSetup.Of(system)?.Node.Options.Store);
-        var rules = DowningRules.Of(options.Downing, config.GetString("actorcluster.resolver-class", "") is { Length: > 0 } own ? Make(own) : null);
+        var rules = DowningRules.Of(
+            options.Downing, config.GetString("actorcluster.resolver-class", "") is { Length: > 0 } own ? Make(own) : null);
         DownRemovalMargin = config.GetTimeSpan("actorcluster.down-removal-margin", MarginFor(config, options));
         DowningActorProps = Props.Create(() => new StoreDowning(cluster, options, rules));
     }
@@ -37,7 +38,10 @@ public sealed class StoreDowningProvider : IDowningProvider
     /// <inheritdoc />
     public Props DowningActorProps { get; }
 
-    /// <summary>Such a node stops once it misses both, and may be out by the store's word long before. Its removal takes a second of that time.</summary>
+    /// <summary>
+    /// A node stops once it has lost both the database and a member, and may have been downed long before. Its removal
+    /// takes a second of that time.
+    /// </summary>
     private static TimeSpan MarginFor(Config config, StandaloneOptions options)
     {
         var detector = config.GetConfig("akka.cluster.failure-detector");

@@ -25,10 +25,10 @@ public sealed class JoinStepTests
     [InlineData("ann:up deaf:up me:starting", "wait: deaf does not answer at akka.ssl.tcp://collab@deaf:8091; a node joins when it reaches all members")]
     [InlineData("ann:up deaf:down me:starting", "join ann")]
     [InlineData("ann:up deaf:starting me:starting", "join ann")]
-    public void A_node_joins_who_is_in_and_founds_only_where_nobody_is(string rows, string step) => Assert.Equal(step, Next(Rows.Of(rows)));
+    public void A_node_joins_a_member_and_bootstraps_only_if_there_is_none(string rows, string step) => Assert.Equal(step, Next(Rows.Of(rows)));
 
     [Fact]
-    public void A_name_whose_life_pulses_is_refused()
+    public void The_name_of_a_node_with_a_heartbeat_is_rejected()
     {
         var (rows, monitor) = (Rows.Of("me:up me:starting"), new PeerMonitor());
         for (var second = 100; second <= 102; second++) monitor.Observe(rows = rows.WithHeartbeat(second, _ => true), _ => true, TimeSpan.FromSeconds(second));
@@ -37,7 +37,7 @@ public sealed class JoinStepTests
     }
 
     [Fact]
-    public void A_name_whose_life_stands_still_is_waited_for()
+    public void The_name_of_a_silent_node_is_waited_for()
     {
         var (rows, monitor) = (Rows.Of("me:up me:starting"), new PeerMonitor());
         Assert.Equal("wait: the node that was called 'me' before has not ended yet", Next(rows, monitor)); // Nothing is known of it yet.
@@ -47,7 +47,7 @@ public sealed class JoinStepTests
     }
 
     [Fact]
-    public void A_name_whose_life_is_out_is_free() => Assert.Equal("found", Next(Rows.Of("me:down me:starting")));
+    public void The_name_of_a_downed_node_is_free() => Assert.Equal("found", Next(Rows.Of("me:down me:starting")));
 
     [Theory]
     [InlineData("other", "", "refuse: Cluster:Secret of this node is not that of ann, which runs. Give all nodes of a cluster the same secret.")]

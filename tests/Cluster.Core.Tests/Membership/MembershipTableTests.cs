@@ -41,7 +41,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_life_that_registered_is_seen_to_pulse()
+    public async Task Others_see_the_heartbeat_of_a_registered_incarnation()
     {
         await PrepareAsync();
         var (ann, bob) = (await RegisterAsync("ann"), await RegisterAsync("bob"));
@@ -64,7 +64,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_founder_comes_in_and_others_follow_in_order()
+    public async Task The_bootstrapping_node_comes_up_and_others_follow_in_order()
     {
         var (ann, bob, _) = await ThreeAsync();
 
@@ -85,7 +85,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Who_lives_is_never_proved_dead()
+    public async Task A_running_node_is_never_downed_as_crashed()
     {
         var (ann, bob, _) = await ThreeAsync();
         await LocksCountAsync();
@@ -95,7 +95,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Whose_process_has_ended_is_out_by_one_call()
+    public async Task A_crashed_node_is_downed_by_one_call()
     {
         var (ann, bob, carl) = await ThreeAsync();
         await LocksCountAsync();
@@ -112,7 +112,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Whoever_is_out_declares_nobody_out_and_founds_nothing()
+    public async Task A_downed_node_downs_nobody_and_bootstraps_nothing()
     {
         var (ann, bob, carl) = await ThreeAsync();
         await LocksCountAsync();
@@ -165,7 +165,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_verdict_on_a_life_that_went_on_since_does_not_hold()
+    public async Task A_node_with_a_newer_heartbeat_is_not_downed_as_silent()
     {
         await PrepareAsync();
         var (ann, bob) = (await RegisterAsync("ann"), await RegisterAsync("bob"));
@@ -177,7 +177,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Who_leaves_is_out_at_once()
+    public async Task A_node_that_leaves_is_down_at_once()
     {
         var (ann, bob, _) = await ThreeAsync();
         await bob.Table.LeaveAsync("it left in good order");

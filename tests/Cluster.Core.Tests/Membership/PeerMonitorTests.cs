@@ -8,7 +8,7 @@ public sealed class PeerMonitorTests
     private readonly MembershipSnapshot _rows = Rows.Of("ann bob");
 
     [Fact]
-    public void A_life_stands_still_from_the_last_change_of_its_pulse()
+    public void An_incarnation_is_silent_from_its_last_heartbeat()
     {
         Look(second: 100, pulse: 1);
         Look(second: 101, pulse: 2);
@@ -19,7 +19,7 @@ public sealed class PeerMonitorTests
     }
 
     [Fact]
-    public void A_life_is_unheard_from_the_first_look_that_did_not_hear_it_and_heard_again_at_once()
+    public void An_incarnation_is_unreachable_from_the_first_such_observation_and_recovers_at_once()
     {
         Look(second: 100);
         Assert.Null(_watch.UnreachableFor(_rows.Find("bob")));
@@ -43,7 +43,7 @@ public sealed class PeerMonitorTests
     }
 
     [Fact]
-    public void A_life_that_is_new_has_stood_still_for_no_time()
+    public void A_new_incarnation_has_been_silent_for_no_time()
     {
         Look(second: 100);
         Assert.Equal(TimeSpan.Zero, _watch.SilentFor(Rows.Of("ann bob carl").Find("carl")));

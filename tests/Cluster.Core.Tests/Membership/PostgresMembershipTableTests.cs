@@ -36,7 +36,7 @@ public sealed class PostgresMembershipTableTests(PostgresServer server) : Member
     }
 
     [Fact]
-    public async Task Who_freezes_while_he_declares_somebody_out_holds_up_the_others_for_two_seconds()
+    public async Task A_node_that_pauses_while_it_downs_another_blocks_the_others_for_two_seconds()
     {
         var (ann, bob, carl) = await ThreeAsync();
         await using var frozen = await Store.OpenAsync(SessionKind.Prompt);
@@ -45,7 +45,7 @@ public sealed class PostgresMembershipTableTests(PostgresServer server) : Member
             $"SELECT 1 FROM {Store.Table("ac_cluster")} FOR UPDATE; UPDATE {Store.Table("ac_life")} SET state = 'Out' WHERE id = {ann.Incarnation.Id}");
         var since = Stopwatch.StartNew();
 
-        var row = await SeenAsync(bob, carl); // Pulses go on.
+        var row = await SeenAsync(bob, carl); // Heartbeats continue.
         Assert.True(since.Elapsed < TimeSpan.FromSeconds(1));
         Assert.True(await UntilAnsweredAsync(() => bob.Table.DownAsync(row, DownReason.Partitioned)));
 

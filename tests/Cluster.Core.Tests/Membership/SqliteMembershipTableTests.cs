@@ -35,7 +35,7 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
 
     [Fact]
     [Trait(Needs.Name, Needs.Time)]
-    public async Task A_writer_that_is_frozen_holds_up_decisions_and_no_pulse()
+    public async Task A_paused_writer_blocks_decisions_but_no_heartbeat()
     {
         var (ann, bob, _) = await ThreeAsync();
         await using var frozen = new SqliteConnection(Store.ConnectionString);

@@ -20,7 +20,7 @@ public sealed class StartTests(ITestOutputHelper output)
     [Theory]
     [InlineData("its process has ended", true)]
     [InlineData("it was silent for too long", false)]
-    public async Task A_founder_that_ends_or_freezes_before_it_is_in_is_replaced(string why, bool ends)
+    public async Task A_node_that_ends_or_pauses_while_it_bootstraps_is_replaced(string why, bool ends)
     {
         await using var net = new TestNet(output) { Times = times => times with { CrashCheckAfter = TimeSpan.FromSeconds(0.5), SilentAfter = TimeSpan.FromSeconds(3) } };
         var ann = net.Start("ann");

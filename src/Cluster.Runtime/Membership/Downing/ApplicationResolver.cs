@@ -2,14 +2,16 @@ using ActorCluster.Downing;
 
 namespace ActorCluster.Membership;
 
-/// <summary>A program's resolver, held to its word: where it fails, its side acts late, the larger one first.</summary>
+/// <summary>
+/// Guards the application's resolver. If that throws or returns an invalid wait, sides act late, the larger one first.
+/// </summary>
 internal sealed class ApplicationResolver(ISplitBrainResolver own) : ISplitBrainResolver
 {
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(1);
 
     public string Name { get; } = $"own:{own.Name}";
 
-    /// <summary>How it failed first; null while it never has.</summary>
+    /// <summary>Its first failure; null if there was none.</summary>
     public string? Fault { get; private set; }
 
     public TimeSpan? Wait(Side side)

@@ -4,7 +4,10 @@ using Akka.Remote;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Tells of addresses whose connection broke or that are not reached: no proof of a death, but the moment to look for one.</summary>
+/// <summary>
+/// Reports addresses whose connection broke or that are unreachable. That is no proof of a crash, but a reason to
+/// check.
+/// </summary>
 internal sealed class ConnectionFailureListener : ReceiveActor
 {
     public ConnectionFailureListener(Action<Address> suspect, Action<Address> quarantinedBy)
@@ -22,7 +25,8 @@ internal sealed class ConnectionFailureListener : ReceiveActor
 
     protected override void PreStart()
     {
-        foreach (var kind in new[] { typeof(DisassociatedEvent), typeof(AssociationErrorEvent), typeof(ThisActorSystemQuarantinedEvent) }) Context.System.EventStream.Subscribe(Self, kind);
+        foreach (var kind in new[] { typeof(DisassociatedEvent), typeof(AssociationErrorEvent), typeof(ThisActorSystemQuarantinedEvent) })
+            Context.System.EventStream.Subscribe(Self, kind);
         Cluster.Get(Context.System).Subscribe(Self, typeof(ClusterEvent.UnreachableMember));
     }
 

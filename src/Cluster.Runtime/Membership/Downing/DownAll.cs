@@ -2,7 +2,7 @@ using ActorCluster.Downing;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Whoever misses a member that lives stops.</summary>
+/// <summary>Every node that cannot reach a running member stops.</summary>
 internal sealed class DownAll : ISplitBrainResolver
 {
     public string Name => "down-all";

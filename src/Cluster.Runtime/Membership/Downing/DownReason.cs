@@ -1,18 +1,21 @@
 namespace ActorCluster.Membership;
 
-/// <summary>Why a life may be declared out.</summary>
+/// <summary>Why an incarnation may be downed.</summary>
 internal enum DownReason
 {
-    /// <summary>Its process has ended: the lock that ends with it could be taken.</summary>
+    /// <summary>Its process has ended: its lock could be taken.</summary>
     Crashed,
 
-    /// <summary>It has not written its pulse for long, while whoever says so wrote all of its own.</summary>
+    /// <summary>It has written no heartbeat for a long time, while the deciding node wrote all of its own.</summary>
     Silent,
 
-    /// <summary>A member does not hear it, and its pulse stands still: it is frozen, or has lost its links and the store. It can neither be first to declare anybody out nor read that it is out.</summary>
+    /// <summary>
+    /// It is unreachable and writes no heartbeat: it is paused, or has lost both its links and the database. It can
+    /// neither down others first nor read that it is down.
+    /// </summary>
     Unresponsive,
 
-    /// <summary>A member does not hear it.</summary>
+    /// <summary>A member cannot reach it.</summary>
     Partitioned,
 
     /// <summary>It runs a shard that another member runs too.</summary>

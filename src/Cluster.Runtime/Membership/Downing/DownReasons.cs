@@ -1,6 +1,6 @@
 namespace ActorCluster.Membership;
 
-/// <summary>Reasons as people read them.</summary>
+/// <summary>The texts of the reasons in <c>ac_life.why</c>. They are a stored format, and never change.</summary>
 internal static class DownReasons
 {
     public static string Text(DownReason reason) => reason switch
@@ -12,9 +12,12 @@ internal static class DownReasons
         _ => "other members did not hear it",
     };
 
-    /// <summary>Whether a life that is out was found to have no process any more, by the words of its row.</summary>
+    /// <summary>Whether the stored text says that the incarnation's process has ended.</summary>
     public static bool IsCrash(string text) => text.StartsWith(Text(DownReason.Crashed), StringComparison.Ordinal);
 
-    /// <summary>Whether a life that is out for this reason needs no time to read its row, by the words of the row.</summary>
-    public static bool SkipsGracePeriod(string text) => IsCrash(text) || text.StartsWith(Text(DownReason.Unresponsive), StringComparison.Ordinal);
+    /// <summary>
+    /// Whether the stored text says that the incarnation cannot read its row, so that it needs no grace period.
+    /// </summary>
+    public static bool SkipsGracePeriod(string text) =>
+        IsCrash(text) || text.StartsWith(Text(DownReason.Unresponsive), StringComparison.Ordinal);
 }

@@ -3,22 +3,31 @@ using ActorCluster.Downing;
 
 namespace ActorCluster.Membership;
 
-/// <summary>What one life makes of the rows, look after look. Without clock, network or store: nodes and <see cref="CutWalk"/> run the same.</summary>
+/// <summary>
+/// Decides, snapshot after snapshot, which nodes to down and whether this one must stop. It uses no clock, network or
+/// database, so nodes and <see cref="CutWalk"/> run the same code.
+/// </summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class DowningDecider(long self, NodeTimes times, DowningRules rules)
 {
-    /// <summary>A side that must stop does so this much later, whatever it sees by then: else the slowest node would find its rivals gone, and stay.</summary>
+    /// <summary>
+    /// A side that must stop does so after this delay, whatever it sees by then. Otherwise its slowest node would find
+    /// the other side gone, and stay.
+    /// </summary>
     private static readonly TimeSpan StopsAfter = TimeSpan.FromSeconds(2);
 
     private TimeSpan? _stopsAt;
 
     public PeerMonitor Monitor { get; } = new();
 
-    /// <summary>Why this life must stop now; null while it need not.</summary>
+    /// <summary>Why this incarnation must stop now; null while it need not.</summary>
     public string? StopReason { get; private set; }
 
-    /// <summary>Takes in what was just read; returns whom this life may try to declare out.</summary>
-    public ImmutableArray<(Incarnation Incarnation, ImmutableArray<DownReason> Reasons)> Decide(MembershipSnapshot snapshot, Func<Incarnation, bool> isReachable, Func<Incarnation, bool> isSuspect, TimeSpan now)
+    /// <summary>
+    /// Records a snapshot that was just read, and returns the incarnations that this node may try to down.
+    /// </summary>
+    public ImmutableArray<(Incarnation Incarnation, ImmutableArray<DownReason> Reasons)> Decide(
+        MembershipSnapshot snapshot, Func<Incarnation, bool> isReachable, Func<Incarnation, bool> isSuspect, TimeSpan now)
     {
         Monitor.Observe(snapshot, isReachable, now);
         var own = snapshot.Find(self)!;
@@ -28,11 +37,12 @@ internal sealed class DowningDecider(long self, NodeTimes times, DowningRules ru
         return _stopsAt is null ? candidates : [];
     }
 
-    /// <summary>From what the last look came to its verdict on a life, for people.</summary>
+    /// <summary>The observations on which the last decision about an incarnation was based, for the event log.</summary>
     public string Inputs(MembershipSnapshot snapshot, Incarnation incarnation, DownReason reason)
     {
         if (reason == DownReason.Crashed) return $"its lock in the database was free, so {rules.Resolver.Name} was not asked";
-        var (sides, unreachableFor) = (snapshot.Members.ToLookup(row => Monitor.UnreachableFor(row) is null, row => row.Name), Monitor.UnreachableFor(incarnation) ?? TimeSpan.Zero);
+        var sides = snapshot.Members.ToLookup(row => Monitor.UnreachableFor(row) is null, row => row.Name);
+        var unreachableFor = Monitor.UnreachableFor(incarnation) ?? TimeSpan.Zero;
         return FormattableString.Invariant($"{rules.Resolver.Name}; {incarnation.Name} not heard for {unreachableFor.TotalSeconds:0.0} s, no database heartbeat for {Monitor.SilentFor(incarnation).TotalSeconds:0.0} s; ")
             + $"witnesses seen: {rules.WitnessesSeen(unreachableFor)}; not heard: {string.Join(", ", sides[false].DefaultIfEmpty("nobody"))}; heard: {string.Join(", ", sides[true])}";
     }

@@ -3,13 +3,13 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Says which settings of <see cref="DowningOptions"/> cannot be, or cannot work together.</summary>
+/// <summary>Finds settings of <see cref="DowningOptions"/> that are invalid, or cannot work together.</summary>
 internal static class DowningOptionsValidator
 {
     private static readonly TimeSpan TimeMax = TimeSpan.FromMinutes(10);
 
-    /// <param name="options">What is set.</param>
-    /// <param name="hosts">All nodes that there will be; empty where nobody has said so.</param>
+    /// <param name="options">The options to check.</param>
+    /// <param name="hosts">The names of all nodes; empty if they are not configured.</param>
     public static ImmutableArray<string> Faults(DowningOptions options, ImmutableArray<string> hosts) =>
         [.. Strategy(options, hosts).Concat(Witnesses(options)).Concat(Times(options)).Select(fault => $"Cluster:Downing:{fault}")];
 

@@ -3,14 +3,17 @@ using Akka.Cluster;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Tells Akka.Cluster that nothing of its own decides: <see cref="MembershipAgent"/> downs whom the store says is out.</summary>
-/// <remarks>Named in the actor system's configuration, which makes it.</remarks>
+/// <summary>
+/// Disables Akka.Cluster's own downing. <see cref="MembershipAgent"/> downs the members that the membership table marks
+/// as down.
+/// </summary>
+/// <remarks>Akka.NET creates it by the name in the actor system's configuration.</remarks>
 internal sealed class DowningProvider : IDowningProvider
 {
     public DowningProvider(ActorSystem system, Cluster cluster) => _ = (system, cluster);
 
-    /// <summary>None: whoever is downed has read in the store that he is out, and the journal takes one history only.</summary>
+    /// <summary>No margin is needed: a downed node has read its status, and the journal accepts only one history.</summary>
     public TimeSpan DownRemovalMargin => TimeSpan.Zero;
 
-    public Props DowningActorProps => null!; // Akka's word for none.
+    public Props DowningActorProps => null!; // Akka.NET starts no actor for null.
 }

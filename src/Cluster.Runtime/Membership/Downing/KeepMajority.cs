@@ -2,7 +2,7 @@ using ActorCluster.Downing;
 
 namespace ActorCluster.Membership;
 
-/// <summary>The more of the cluster a side has, the sooner it acts; of two halves that with the oldest.</summary>
+/// <summary>The larger side acts first. Of two equal halves, the one with the oldest member does.</summary>
 internal sealed class KeepMajority(bool minorityStops = false) : ISplitBrainResolver
 {
     public string Name => "keep-majority";

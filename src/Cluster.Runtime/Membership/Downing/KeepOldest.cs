@@ -2,7 +2,7 @@ using ActorCluster.Downing;
 
 namespace ActorCluster.Membership;
 
-/// <summary>The side of the oldest goes on, so that coordinators and singletons stay where they are.</summary>
+/// <summary>The side with the oldest member survives, so that coordinators and singletons stay where they are.</summary>
 internal sealed class KeepOldest(bool downIfAlone, bool isStrict) : ISplitBrainResolver
 {
     public string Name => "keep-oldest";

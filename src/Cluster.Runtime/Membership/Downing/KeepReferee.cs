@@ -2,11 +2,11 @@ using ActorCluster.Downing;
 
 namespace ActorCluster.Membership;
 
-/// <summary>The side goes on that has a certain node, or that sees witnesses outside the cluster.</summary>
-/// <param name="referee">The node; empty: witnesses count.</param>
-/// <param name="voters">So many the node's side needs.</param>
-/// <param name="witnesses">So many a side must see.</param>
-/// <param name="isStrict">Other sides stop.</param>
+/// <summary>The side survives that has a certain node, or that reaches witnesses outside the cluster.</summary>
+/// <param name="referee">The name of that node; if it is empty, witnesses decide.</param>
+/// <param name="voters">The number of voters that the referee's side needs.</param>
+/// <param name="witnesses">The number of witnesses that a side must reach.</param>
+/// <param name="isStrict">Whether the other sides stop, instead of acting late.</param>
 internal sealed class KeepReferee(string referee, int voters, int witnesses, bool isStrict) : ISplitBrainResolver
 {
     private static readonly KeepMajority BySize = new();
@@ -15,8 +15,10 @@ internal sealed class KeepReferee(string referee, int voters, int witnesses, boo
 
     public TimeSpan? Wait(Side side)
     {
-        if (referee.Length > 0 && side.Members.Any(m => m.Name == referee && m.IsHeard) && side.VotersHeard >= voters) return side.AsWinner;
-        if (referee.Length == 0 && side.WitnessesSeen >= witnesses) return BySize.Wait(side); // Both sides may see them.
+        if (referee.Length > 0 && side.Members.Any(m => m.Name == referee && m.IsHeard) && side.VotersHeard >= voters)
+            return side.AsWinner;
+        // Both sides may reach them.
+        if (referee.Length == 0 && side.WitnessesSeen >= witnesses) return BySize.Wait(side);
         return isStrict ? null : 2 * Side.Last + BySize.Wait(side);
     }
 }

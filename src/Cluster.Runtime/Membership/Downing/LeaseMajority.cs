@@ -2,7 +2,9 @@ using ActorCluster.Downing;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Whichever side is first at the store goes on, and one with fewer than half asks later. The cluster's row is the lease.</summary>
+/// <summary>
+/// The first side to reach the database survives, and a minority tries later. The cluster's row is the lease.
+/// </summary>
 internal sealed class LeaseMajority : ISplitBrainResolver
 {
     public string Name => "lease-majority";

@@ -4,53 +4,61 @@ using Akka.Remote;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Makes the actor system's members agree with the store: a member is downed exactly when its row says so, or when it has none.</summary>
+/// <summary>
+/// Makes Akka.Cluster agree with the membership table: a member is downed exactly when its row says so, or when it has
+/// none.
+/// </summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
 {
-    /// <summary>Whoever lives gets the time to read that he is out.</summary>
+    /// <summary>Gives a running node the time to read that it is down.</summary>
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(1.5);
 
     private readonly Dictionary<long, TimeSpan> _seenDownAt = [];
     private readonly HashSet<long> _quarantined = [];
 
-    /// <summary>A process that is known to have ended need not be waited for.</summary>
+    /// <summary>For a node that cannot read its status, such as one that has crashed.</summary>
     public void SkipGracePeriod(Incarnation incarnation) => _seenDownAt[incarnation.Id] = TimeSpan.MinValue;
 
-    /// <summary>Downs members whose time has come; true while some are still given theirs.</summary>
+    /// <summary>
+    /// Downs the members that the table marks as down. Returns true while some are still in their grace period.
+    /// </summary>
     public bool DownMarked(MembershipSnapshot snapshot, TimeSpan now)
     {
         var waits = false;
         var members = cluster.State.Members.ToDictionary(m => m.UniqueAddress);
         foreach (var incarnation in snapshot.Incarnations.Where(row => row.State == IncarnationState.Down))
         {
-            // Never by address alone: a node that was killed comes back on the same port.
-            if (!members.TryGetValue(new UniqueAddress(Address.Parse(incarnation.Address), incarnation.Uid), out var member) || member.UniqueAddress == cluster.SelfUniqueAddress)
+            // Never match by address alone: a killed node comes back on the same port.
+            if (!members.TryGetValue(new UniqueAddress(Address.Parse(incarnation.Address), incarnation.Uid), out var member)
+                || member.UniqueAddress == cluster.SelfUniqueAddress)
             {
                 _seenDownAt.Remove(incarnation.Id);
                 _quarantined.Remove(incarnation.Id);
                 continue;
             }
-            // Whoever is down already has read his row, or somebody here has waited for it.
+            // A member that Akka.Cluster has downed has read its row, or another node has waited for it.
             if (member.Status != MemberStatus.Down && !IsGracePeriodOver(incarnation, now))
             {
                 waits = true;
                 continue;
             }
-            // Taken for gone at once, without waiting for its silence.
-            if (_quarantined.Add(incarnation.Id)) system.EventStream.Publish(new QuarantinedEvent(member.Address, member.UniqueAddress.Uid));
+            // Treats it as terminated at once, without waiting for the failure detector.
+            if (_quarantined.Add(incarnation.Id))
+                system.EventStream.Publish(new QuarantinedEvent(member.Address, member.UniqueAddress.Uid));
             if (member.Status != MemberStatus.Down) cluster.Down(member.Address);
         }
         return waits;
     }
 
     /// <summary>Downs members that have no row, and returns their addresses.</summary>
-    /// <param name="members">As they were before the rows were read: a member registers before it joins.</param>
-    /// <param name="snapshot">The rows.</param>
+    /// <param name="members">The members from before the table was read, because a node registers before it joins.</param>
+    /// <param name="snapshot">The membership table.</param>
     public List<Address> DownUnregistered(IEnumerable<Member> members, MembershipSnapshot snapshot)
     {
         var unregistered = members
-            .Where(m => m.Status is MemberStatus.Joining or MemberStatus.WeaklyUp or MemberStatus.Up && !snapshot.Incarnations.Any(row => row.Is(m.UniqueAddress)))
+            .Where(m => m.Status is MemberStatus.Joining or MemberStatus.WeaklyUp or MemberStatus.Up
+                && !snapshot.Incarnations.Any(row => row.Is(m.UniqueAddress)))
             .Where(m => cluster.State.Members.Any(now => now.UniqueAddress == m.UniqueAddress && now.Status != MemberStatus.Down))
             .Select(m => m.Address).ToList();
         unregistered.ForEach(cluster.Down);

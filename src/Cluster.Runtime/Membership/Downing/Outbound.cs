@@ -34,9 +34,11 @@ internal static class Outbound
     /// <summary>Connects to the very addresses that were checked: a name may stand for others a moment later.</summary>
     public static async Task<Socket> ConnectAsync(string host, int port, CancellationToken cancel)
     {
-        var addresses = Array.FindAll(await Dns.GetHostAddressesAsync(host, cancel).ConfigureAwait(false), a => !WitnessAddress.IsLinkLocal(a));
+        var addresses = Array.FindAll(
+            await Dns.GetHostAddressesAsync(host, cancel).ConfigureAwait(false), a => !WitnessAddress.IsLinkLocal(a));
         if (addresses.Length == 0) throw new IOException($"{host} has link-local addresses only");
-        return await AddressRace.RunAsync(addresses, (address, stop) => AttemptAsync(address, port, stop), cancel).ConfigureAwait(false);
+        return await AddressRace.RunAsync(
+            addresses, (address, stop) => AttemptAsync(address, port, stop), cancel).ConfigureAwait(false);
     }
 
     private static async Task<Socket> AttemptAsync(IPAddress address, int port, CancellationToken cancel)

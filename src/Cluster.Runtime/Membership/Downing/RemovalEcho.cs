@@ -3,10 +3,11 @@ using Akka.Cluster;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Says again that a member is gone to whoever watches something on it.</summary>
+/// <summary>Repeats the removal of a member to Akka's remote watcher.</summary>
 /// <remarks>
-/// A region that asks where a shard lives before the coordinator has heard of the removal is sent to the removed node. It begins to watch the region there,
-/// and would hold on to it until a connection to the node has failed: at once if its process has ended, after seconds if it is frozen.
+/// A region that asks for a shard before the coordinator knows of the removal is sent to the removed node. It then
+/// watches the region there, until a connection to that node fails: at once if its process has ended, but after seconds
+/// if it is paused.
 /// </remarks>
 internal sealed class RemovalEcho : UntypedActor, IWithTimers
 {
@@ -15,7 +16,7 @@ internal sealed class RemovalEcho : UntypedActor, IWithTimers
     private readonly Cluster _cluster = Cluster.Get(Context.System);
     private readonly ActorSelection _watcher = Context.ActorSelection("/system/remote-watcher");
 
-    public ITimerScheduler Timers { get; set; } = null!; // Given by Akka.
+    public ITimerScheduler Timers { get; set; } = null!; // Set by Akka.NET.
 
     protected override void PreStart() => _cluster.Subscribe(Self, typeof(ClusterEvent.MemberRemoved));
 
@@ -26,7 +27,7 @@ internal sealed class RemovalEcho : UntypedActor, IWithTimers
         switch (message)
         {
             case ClusterEvent.MemberRemoved { PreviousStatus: MemberStatus.Down } removed:
-                // As if it had left: it is in quarantine already.
+                // Reported as a graceful exit, because it is quarantined already.
                 var echo = new Echo(new ClusterEvent.MemberRemoved(removed.Member, MemberStatus.Exiting));
                 foreach (var pause in Again) Timers.StartSingleTimer((removed.Member.UniqueAddress, pause), echo, pause);
                 break;

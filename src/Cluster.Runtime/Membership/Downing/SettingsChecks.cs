@@ -4,25 +4,30 @@ using Akka.Configuration;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Settings that are each allowed, and dangerous with others or with the members that there are.</summary>
+/// <summary>Finds settings that are valid alone, but dangerous with others or with the current members.</summary>
 internal static class SettingsChecks
 {
     public static IEnumerable<string> OfAkka(Config config, int members)
     {
-        if (config.GetString("akka.cluster.downing-provider-class") is var provider && provider != typeof(DowningProvider).AssemblyQualifiedName)
+        if (config.GetString("akka.cluster.downing-provider-class") is var provider
+            && provider != typeof(DowningProvider).AssemblyQualifiedName)
             yield return $"akka.cluster.downing-provider-class is '{provider}': it and the database may keep different sides of a network partition, which stops both. Remove the setting.";
         if (config.GetInt("akka.cluster.min-nr-of-members") is > 1 and var least)
             yield return $"akka.cluster.min-nr-of-members is {least}: with fewer no room opens, and no node can bootstrap the cluster. Set it to 1.";
-        if (OfWatching(config.GetInt("akka.cluster.failure-detector.monitored-by-nr-of-members"), members) is { } blind) yield return blind;
+        if (OfWatching(config.GetInt("akka.cluster.failure-detector.monitored-by-nr-of-members"), members) is { } blind)
+            yield return blind;
         if (config.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size", null) is < 1 << 20 and var frame)
             yield return $"akka.remote.dot-netty.tcp.maximum-frame-size is {frame} bytes: larger messages vanish, among them the list of shards. Give 4MiB.";
     }
 
-    /// <summary>Whom a node does not listen to counts as heard, so one that is alone may take itself for the larger side.</summary>
+    /// <summary>
+    /// A member that is not monitored counts as reachable, so an isolated node may consider itself the larger side.
+    /// </summary>
     public static string? OfWatching(int watched, int members) => watched >= members - 1 ? null
         : $"akka.cluster.failure-detector.monitored-by-nr-of-members is {watched} with {members} members, so no node sees a whole network partition. Set it to {members} or more.";
 
-    public static IEnumerable<string> OfDowning(DowningOptions options, ISplitBrainResolver resolver, IReadOnlyList<Incarnation> members)
+    public static IEnumerable<string> OfDowning(
+        DowningOptions options, ISplitBrainResolver resolver, IReadOnlyList<Incarnation> members)
     {
         var voters = members.Count(m => m.Has(options.Role));
         if (options.Role.Length > 0 && voters == 0)

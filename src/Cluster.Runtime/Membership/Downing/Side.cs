@@ -9,10 +9,10 @@ namespace ActorCluster.Downing;
 /// </param>
 public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen = 0)
 {
-    /// <summary>The wait of the side that should go on.</summary>
+    /// <summary>The wait of the side that should survive.</summary>
     public static readonly TimeSpan First = TimeSpan.Zero;
 
-    /// <summary>The wait of a side that goes on only where no other does.</summary>
+    /// <summary>The wait of a side that survives only if no other does.</summary>
     public static readonly TimeSpan Last = TimeSpan.FromSeconds(3);
 
     /// <summary>How many members vote.</summary>
@@ -21,16 +21,21 @@ public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen 
     /// <summary>How many of those are on this side.</summary>
     public int VotersHeard => Members.Count(m => m.Votes && m.IsHeard);
 
-    /// <summary>The oldest of those who vote is on this side.</summary>
+    /// <summary>Whether the oldest voter is on this side.</summary>
     public bool HearsOldest => Members.FirstOrDefault(m => m.Votes)?.IsHeard == true;
 
-    /// <summary>The wait of a side that should go on, by how many it would put out: a node with several bad links must be out before it can act.</summary>
+    /// <summary>
+    /// The wait of a side that should survive. It grows with the number of nodes that the side would down, so that a
+    /// node with several failed links is downed before it can act.
+    /// </summary>
     internal TimeSpan AsWinner => TimeSpan.FromSeconds(Voters - VotersHeard <= 1 ? 0 : 2 * VotersHeard >= Voters ? 1 : 2);
 }
 
 /// <summary>A member as one node sees it.</summary>
-/// <param name="Name">Of its node.</param>
-/// <param name="IsHeard">By this node's own failure detector; a node hears itself.</param>
-/// <param name="Votes">It has <c>Cluster:Downing:Role</c>, or nobody has.</param>
+/// <param name="Name">The name of its node.</param>
+/// <param name="IsHeard">
+/// Whether it is reachable according to this node's failure detector. A node always reaches itself.
+/// </param>
+/// <param name="Votes">Whether it has <c>Cluster:Downing:Role</c>. If no member has that role, all vote.</param>
 /// <param name="Zone">Its <c>Cluster:Node:Zone</c>.</param>
 public sealed record SideMember(string Name, bool IsHeard, bool Votes = true, string Zone = "");

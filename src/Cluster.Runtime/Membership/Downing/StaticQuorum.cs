@@ -2,7 +2,7 @@ using ActorCluster.Downing;
 
 namespace ActorCluster.Membership;
 
-/// <summary>A side with so many voters goes on; any other stops.</summary>
+/// <summary>A side with at least this many voters survives; any other stops.</summary>
 internal sealed class StaticQuorum(int size) : ISplitBrainResolver
 {
     public string Name => "static-quorum";

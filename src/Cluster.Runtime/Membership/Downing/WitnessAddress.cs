@@ -3,27 +3,32 @@ using System.Text.RegularExpressions;
 
 namespace ActorCluster.Membership;
 
-/// <summary>What may be a witness.</summary>
+/// <summary>Validates the addresses of witnesses.</summary>
 internal static partial class WitnessAddress
 {
-    /// <summary>The cluster's own store, which everybody who judges has just read.</summary>
+    /// <summary>The cluster's own database, which every deciding node has just read.</summary>
     public static bool IsStore(string witness) => witness.Equals("store", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>In words that mend it; null for none.</summary>
+    /// <summary>How to fix the address; null if it is valid.</summary>
     public static string? Fault(string witness)
     {
         if (IsStore(witness)) return null;
-        if (!Uri.TryCreate(witness, UriKind.Absolute, out var url) || url is not ({ Scheme: "http" or "https" or "file" } or { Scheme: "tcp", Port: > 0 }))
+        if (!Uri.TryCreate(witness, UriKind.Absolute, out var url)
+            || url is not ({ Scheme: "http" or "https" or "file" } or { Scheme: "tcp", Port: > 0 }))
             return "give http://host/, https://host/, tcp://host:port, file:///path or store";
         if (url.UserInfo.Length > 0) return "give it without name and password";
-        return IPAddress.TryParse(url.IdnHost, out var address) && IsLinkLocal(address) ? "give an address that is not link-local" : null;
+        return IPAddress.TryParse(url.IdnHost, out var address) && IsLinkLocal(address)
+            ? "give an address that is not link-local"
+            : null;
     }
 
-    /// <summary>Each side of a cut has its own such addresses, and clouds keep their secrets at one.</summary>
+    /// <summary>
+    /// Each side of a network partition has its own link-local addresses, and clouds serve credentials at one.
+    /// </summary>
     public static bool IsLinkLocal(IPAddress address) =>
         address.IsIPv6LinkLocal || (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).GetAddressBytes() is [169, 254, _, _];
 
-    /// <summary>Without what may be secret: the status is open to everybody.</summary>
+    /// <summary>The address without credentials and query, because the status is public.</summary>
     public static string Shown(string witness) => Secrets().Replace(witness, "");
 
     [GeneratedRegex(@"(?<=//)[^/]*@|\?.*")]

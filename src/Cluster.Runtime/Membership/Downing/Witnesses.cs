@@ -5,7 +5,9 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Asks each witness every second, so that one which has gone is known before the day of a cut. Thread-safe.</summary>
+/// <summary>
+/// Asks each witness every second, so that a lost witness is noticed before a network partition. Thread-safe.
+/// </summary>
 internal sealed class Witnesses : IDisposable
 {
     private static readonly TimeSpan Between = TimeSpan.FromSeconds(1);
@@ -19,16 +21,20 @@ internal sealed class Witnesses : IDisposable
         foreach (var (index, witness) in witnesses.Index()) _ = Task.Run(() => KeepAskingAsync(index, witness, log));
     }
 
-    public ImmutableArray<WitnessStatusLine> Status => [.. _answers.Select(w => new WitnessStatusLine(w.Witness, w.IsSeen, w.Answer, w.Age?.TotalSeconds))];
+    public ImmutableArray<WitnessStatusLine> Status =>
+        [.. _answers.Select(w => new WitnessStatusLine(w.Witness, w.IsSeen, w.Answer, w.Age?.TotalSeconds))];
 
-    /// <summary>How many have answered so lately. What they said before a cut says nothing of it.</summary>
+    /// <summary>
+    /// How many have answered within this time. Answers from before a network partition say nothing about it.
+    /// </summary>
     public int SeenWithin(TimeSpan time) => _answers.Count(w => w.IsSeen && w.Age <= time);
 
     public void Dispose() => _stop.Cancel();
 
     private async Task KeepAskingAsync(int index, string witness, ILogger log)
     {
-        while (await WitnessCall.AskAsync(witness, _stop.Token).ConfigureAwait(false) is var (isSeen, answer) && !_stop.IsCancellationRequested)
+        while (await WitnessCall.AskAsync(witness, _stop.Token).ConfigureAwait(false) is var (isSeen, answer)
+            && !_stop.IsCancellationRequested)
         {
             var before = _answers[index];
             if (!isSeen && (before.IsSeen || before.At is null)) log.WitnessMissed(before.Witness, answer);

@@ -6,7 +6,10 @@ using ActorCluster.Settings;
 
 namespace ActorCluster.Membership;
 
-/// <summary>The settings that all nodes share, and that change while they run. Never a path, a program or an address: whoever writes the store runs nothing by that.</summary>
+/// <summary>
+/// The settings that all nodes share, and that change while they run. They never include a path, a program or an
+/// address, so write access to the database does not allow running code.
+/// </summary>
 internal sealed class LiveOptions
 {
     /// <summary>The number of shards of chat rooms. Nodes must agree on it for as long as a cluster runs.</summary>

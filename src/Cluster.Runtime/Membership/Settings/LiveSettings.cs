@@ -47,7 +47,9 @@ internal sealed class LiveSettings
         return isSame && (cluster == Cluster || configured.IsEmpty) ? this : new(isSame ? Version : Version + 1, cluster, configured, Set);
     }
 
-    /// <summary>With what an operator sets; null takes back his value, or else the one that a node has brought.</summary>
+    /// <summary>
+    /// Applies an operator's changes. Null removes the operator's value, or else the one that a node has supplied.
+    /// </summary>
     /// <exception cref="ArgumentException">It cannot be; says why.</exception>
     public LiveSettings Changed(IEnumerable<KeyValuePair<string, string?>> changes)
     {

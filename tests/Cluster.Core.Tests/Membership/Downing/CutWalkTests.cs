@@ -26,7 +26,7 @@ public sealed class CutWalkTests
     [InlineData("keep-referee WitnessQuorum=3", "n1 n2 | n3", "n1 n2", 11.5)]
     [InlineData("lease-majority", "n1 | n2 n3 | n4", "n2 n3", 6.5)]
     [InlineData("down-all", "n1 n2 | n3", "", 10.5)]
-    public void Who_lives_after_a_cut_and_how_soon(string settings, string cut, string incarnations, double seconds)
+    public void The_resolver_decides_which_side_survives_a_partition_and_how_soon(string settings, string cut, string incarnations, double seconds)
     {
         var groups = cut.Split(" | ");
         var outcome = CutWalk.Play(DowningRules.Named(Options(settings))!, [.. groups], [.. groups], [groups[^1]], witnesses: 2);
@@ -34,7 +34,7 @@ public sealed class CutWalkTests
     }
 
     [Fact]
-    public void Whatever_the_resolver_one_whole_group_lives_at_most_and_without_the_store_nobody_stops()
+    public void With_any_resolver_at_most_one_whole_group_survives_and_without_the_database_nobody_stops()
     {
         foreach (var resolver in DowningRules.Resolvers(Options("any QuorumSize=2 Referee=n2")))
         {
@@ -47,7 +47,7 @@ public sealed class CutWalkTests
     }
 
     [Fact]
-    public void A_node_with_two_bad_links_is_out_before_it_can_put_out_their_ends()
+    public void A_node_with_two_failed_links_is_downed_before_it_can_down_their_ends()
     {
         foreach (var resolver in DowningRules.Resolvers(Options("any QuorumSize=3 Referee=A")).Where(r => r is not DownAll))
             Assert.True(resolver.Wait(Missing("E")) < resolver.Wait(Missing("CD")), resolver.Name);

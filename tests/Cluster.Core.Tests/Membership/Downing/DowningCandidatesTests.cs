@@ -7,12 +7,12 @@ public sealed class DowningCandidatesTests
     private const string Nobody = "";
 
     [Theory]
-    // who judges, rows, whose pulse stands still, whom it does not hear, whose connection broke, for how many seconds: the verdicts
+    // The deciding node, rows, who is silent, who is unreachable, whose connection broke, seconds: the candidates.
     [InlineData("ann", "ann bob carl", Nobody, Nobody, Nobody, 60.0, Nobody)]
     [InlineData("ann", "ann bob carl", Nobody, Nobody, "bob", 0.0, "bob:Crashed")]                       // A look at once, no proof yet.
     [InlineData("ann", "ann bob carl", "bob", "bob", Nobody, 0.5, "bob:Crashed")]
     [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 1.5, Nobody)]
-    [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 2.0, Nobody)]                            // Heard, so it lives.
+    [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 2.0, Nobody)] // Reachable, so it runs.
     [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 7.5, Nobody)]
     [InlineData("ann", "ann bob carl", "bob", Nobody, Nobody, 8.0, "bob:Silent")]                     // It alone has lost the store.
     [InlineData("eve", "ann bob carl dora eve", "bob", Nobody, "bob", 0.0, Nobody)]                    // The four oldest look first.
@@ -29,7 +29,7 @@ public sealed class DowningCandidatesTests
     [InlineData("ann", "ann bob", Nobody, "bob", Nobody, 4.0, "bob:Crashed,Partitioned")]
     [InlineData("bob", "ann bob", Nobody, "ann", Nobody, 4.5, "ann:Crashed")]
     [InlineData("bob", "ann bob", Nobody, "ann", Nobody, 5.0, "ann:Crashed,Partitioned")]
-    // Neither heard nor pulsing, whoever it is: no side waits for it.
+    // Unreachable and silent: no side waits for it.
     [InlineData("bob", "ann bob", "ann", "ann", Nobody, 3.5, "ann:Crashed")]
     [InlineData("bob", "ann bob carl", "ann carl", "ann carl", Nobody, 4.0, "ann:Crashed,Unresponsive carl:Crashed,Unresponsive")]
     // A member already by the actor system's word, and cut off before it could enter: while it is not heard, nobody else can come or go.
@@ -39,12 +39,13 @@ public sealed class DowningCandidatesTests
     [InlineData("dora", "ann bob dora:starting", Nobody, "ann bob", Nobody, 60.0, Nobody)]
     [InlineData("dora", "ann bob dora:starting", "ann", "ann bob", Nobody, 10.0, "ann:Crashed,Silent")]
     [InlineData("dora", "ann:bootstrapping dora:starting", Nobody, Nobody, Nobody, 14.5, Nobody)]
-    [InlineData("dora", "ann:bootstrapping dora:starting", Nobody, Nobody, Nobody, 15.0, "ann:Silent")]     // It pulses, and gets nowhere.
+    // It makes no progress.
+    [InlineData("dora", "ann:bootstrapping dora:starting", Nobody, Nobody, Nobody, 15.0, "ann:Silent")]
     [InlineData("dora", "ann:starting dora:starting", "ann", Nobody, Nobody, 10.0, "ann:Crashed,Silent")]
     [InlineData("ann", "ann bob dora:starting", "dora", Nobody, Nobody, 10.0, "dora:Crashed,Silent")]
     // Over is over.
     [InlineData("ann", "ann bob:down", "bob", "bob", "bob", 60.0, Nobody)]
-    public void Whom_a_node_may_declare_out(string judge, string rows, string still, string unheard, string broken, double seconds, string verdicts)
+    public void A_node_may_down_only_those_that_the_rules_name(string judge, string rows, string still, string unheard, string broken, double seconds, string verdicts)
     {
         var (snapshot, monitor, step) = (Rows.Of(rows), new PeerMonitor(), TimeSpan.FromSeconds(0.5));
         monitor.Observe(snapshot, _ => true, TimeSpan.FromSeconds(100));
@@ -57,7 +58,7 @@ public sealed class DowningCandidatesTests
     }
 
     [Fact]
-    public void A_detour_puts_off_the_verdict_once()
+    public void A_relayed_connection_postpones_downing_once()
     {
         var (snapshot, monitor) = (Rows.Of("ann bob carl"), new PeerMonitor());
         for (var second = 0; second <= 10; second++)
