@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Data;
 using ActorCluster.Common;
-using ActorCluster.Diagnostics;
 using ActorCluster.Hosting;
 using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
@@ -30,8 +29,8 @@ internal static class StoreOption
             await using var session = await store.OpenAsync(SessionKind.Bulk, SqliteOpenMode.ReadOnly).ConfigureAwait(false);
             var connection = session.Connection;
             await using var moment = connection is SqliteConnection file ? file.BeginTransaction(deferred: true) : connection.BeginTransaction(IsolationLevel.RepeatableRead);
-            var db = new StoreSession(connection, moment);
-            var tables = await new StoreChecks(db, store).TablesAsync().ConfigureAwait(false);
+            var db = StoreSession.On(connection, moment);
+            var tables = await Migrations.TablesAsync(db, store).ConfigureAwait(false);
             return tables.Overlaps(["ac_cluster", "ac_lease"]) ? await read(new StoreView(db, store, tables)).ConfigureAwait(false) : throw new FormerStoreException();
         }
         catch (Exception cause) when (StoreUnavailableException.IsCause(cause))

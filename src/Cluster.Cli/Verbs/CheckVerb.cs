@@ -32,7 +32,7 @@ internal static class CheckVerb
 
     private static async Task<int> RunAsync(StoreView store, Output output)
     {
-        var (exam, events) = (new StoreChecks(store.Db, store.Address), 0L);
+        var (exam, events) = (StoreChecks.Of(store.Db, store.Address), 0L);
         if (await exam.DamageAsync().ConfigureAwait(false) is { Count: > 0 } damage) return Report(store.Address, damage, 0, output);
         List<Finding> found = [.. await exam.KeysAsync().ConfigureAwait(false), .. await exam.ServerAsync().ConfigureAwait(false), .. await store.FindingsAsync().ConfigureAwait(false)];
         if (store.Tables.Contains(JournalSchema.Journal) || store.Tables.Contains(JournalSchema.Snapshots))

@@ -19,7 +19,7 @@ internal static class StatusVerb
         foreach (var member in members.Select(m => m!.AsObject()))
         {
             // After the end of all nodes nobody is left to write that down.
-            if ((string?)member["status"] != "down" && !await Membership.LivenessCheck.HoldsLockAsync(store.Db, store.Address, (long)member["id"]!).ConfigureAwait(false))
+            if ((string?)member["status"] != "down" && !await Membership.MembershipTable.IsRunningAsync(store.Db, store.Address, (long)member["id"]!).ConfigureAwait(false))
                 (member["status"], member["downReason"]) = ("gone", "its process has ended, or cannot reach the database");
             if ((string?)member["status"] == "up") running.Add((long)member["id"]!);
             member.Remove("id");

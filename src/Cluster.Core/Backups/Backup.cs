@@ -20,13 +20,14 @@ internal sealed record Backup(string Folder, Manifest Manifest)
         if (!(await source.TablesAsync().ConfigureAwait(false)).Contains("ac_store"))
             throw new BackupException($"No node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database.");
         var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
-        var origin = await StoreOrigin.PlaceOfAsync(source.Db, store).ConfigureAwait(false);
-        var server = store.IsPostgres ? await PostgresTools.ExpectVersionOfAsync(source, "pg_dump", cancel).ConfigureAwait(false) : 0;
+        var origin = await store.Engine.IdentityAsync(source.Db, store).ConfigureAwait(false);
+        var method = BackupMethod.For(store.IsPostgres);
+        var server = await method.CheckServerAsync(source, cancel).ConfigureAwait(false);
         var begun = shelf.Begin(now);
         try
         {
             var copy = Manifest.CopyIn(begun, store.Schema);
-            var rows = await (store.IsPostgres ? DumpAsync(source, copy, cancel) : VacuumAsync(source, copy)).ConfigureAwait(false);
+            var rows = await method.CopyAsync(source, copy, cancel).ConfigureAwait(false);
             var backup = new Backup(begun, new Manifest(Manifest.Newest, id, store.Schema, now, Manifest.HashOf(copy), rows, origin, server));
             await backup.VerifyAsync(cancel).ConfigureAwait(false);
             backup.Manifest.Write(begun);
@@ -45,29 +46,6 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     {
         if (!File.Exists(Copy)) throw new BackupException($"{Copy} is missing. Take another backup.");
         if (!Manifest.HashOf(Copy).Equals(Manifest.Sha256, StringComparison.OrdinalIgnoreCase)) throw new BackupException($"{Copy} has changed since it was made. Take another backup.");
-        if (IsPostgres)
-        {
-            await PostgresTools.RunAsync("pg_restore", null, ["--file=-", Copy], cancel).ConfigureAwait(false);
-            return;
-        }
-        using var copy = await WholeStore.OfFileAsync(Copy).ConfigureAwait(false);
-        if (await copy.TextAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is not "ok" and var damage) throw new BackupException($"{Copy} is damaged: {damage}");
-        await copy.ExpectAsync(Manifest.Rows).ConfigureAwait(false);
-    }
-
-    private static async Task<SortedDictionary<string, long>> VacuumAsync(WholeStore source, string file)
-    {
-        await source.Db.RunAsync("VACUUM INTO @file", ("file", file)).ConfigureAwait(false);
-        using var copy = await WholeStore.OfFileAsync(file).ConfigureAwait(false);
-        return await copy.RowsAsync().ConfigureAwait(false);
-    }
-
-    /// <summary>The rows are counted in the moment that is dumped.</summary>
-    private static async Task<SortedDictionary<string, long>> DumpAsync(WholeStore source, string file, CancellationToken cancel)
-    {
-        await source.Db.RunAsync("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY").ConfigureAwait(false);
-        var moment = await source.TextAsync("SELECT pg_export_snapshot()").ConfigureAwait(false);
-        await PostgresTools.RunAsync("pg_dump", source, ["--format=custom", $"--schema={source.Address.Schema}", $"--snapshot={moment}", $"--file={file}"], cancel).ConfigureAwait(false);
-        return await source.RowsAsync().ConfigureAwait(false);
+        await BackupMethod.For(IsPostgres).VerifyAsync(this, cancel).ConfigureAwait(false);
     }
 }

@@ -1,6 +1,5 @@
 using ActorCluster.Common;
 using ActorCluster.Storage;
-using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Backups;
 
@@ -42,7 +41,7 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
     }
 
     /// <summary>A warning if the folder is on the file system of the SQLite file; else null.</summary>
-    public string? OnTheDatabasesDisk() => !store.IsPostgres && MountOf(_path) == MountOf(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource)
+    public string? OnTheDatabasesDisk() => store.File is { } file && MountOf(_path) == MountOf(file)
         ? "Cluster:Backup:Folder is on the database's disk, so both are lost together. Name a folder on another disk, or mount its share."
         : null;
 

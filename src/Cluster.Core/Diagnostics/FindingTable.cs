@@ -13,8 +13,7 @@ internal static class FindingTable
         [$"CREATE TABLE IF NOT EXISTS {store.Table(Name)}(life BIGINT NOT NULL, kind TEXT NOT NULL, is_fault INTEGER NOT NULL, said TEXT NOT NULL)"];
 
     /// <summary>It has no key, and PostgreSQL deletes no rows from such a table while a publication includes it.</summary>
-    public static IReadOnlyList<string> ReplicaIdentity(StoreAddress store) =>
-        store.IsPostgres ? [$"ALTER TABLE {store.Table(Name)} REPLICA IDENTITY FULL"] : [];
+    public static IReadOnlyList<string> ReplicaIdentity(StoreAddress store) => store.Sql.ReplicateWithoutKey(store.Table(Name));
 
     /// <summary>Replaces the earlier findings of this incarnation.</summary>
     public static async Task<bool> WriteAsync(StoreSession db, StoreAddress store, long incarnationId, IEnumerable<Finding> findings)

@@ -70,7 +70,7 @@ internal sealed class NodeDiagnostics(
     private async Task ConcludeAsync(List<Finding> ofRegions)
     {
         await using var line = new StoreLine(store);
-        try { _ofStore = await line.ReadAsync(db => OfStoreAsync(new StoreChecks(db, store))).ConfigureAwait(false); }
+        try { _ofStore = await line.ReadAsync(db => OfStoreAsync(StoreChecks.Of(db, store))).ConfigureAwait(false); }
         catch (StoreUnavailableException) { } // The membership agent reports that. The last findings remain.
         ImmutableArray<Finding> ofNode =
             [.. OfWrites, .. ofRegions, .. warnings().Concat(Logged).Select(Finding.OfSettings)];

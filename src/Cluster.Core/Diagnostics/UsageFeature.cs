@@ -3,7 +3,6 @@ using ActorCluster.Backups;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
-using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Diagnostics;
 
@@ -81,7 +80,7 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
     {
         try
         {
-            var file = node.Store.IsPostgres ? null : new SqliteConnectionStringBuilder(node.Store.ConnectionString).DataSource;
+            var file = node.Store.File;
             return new DriveInfo(file is null ? Path.GetFullPath(data) : StoreLocation.RealPathOf(file)).AvailableFreeSpace;
         }
         catch (Exception cause) when (cause is IOException or ArgumentException or UnauthorizedAccessException)

@@ -57,7 +57,7 @@ internal sealed class FeedReader(StoreAddress store)
             _awaited = null;
         }
         var rows = await RowsAsync($"ordering > @after ORDER BY ordering LIMIT {RowsMax}", ("after", after)).ConfigureAwait(false);
-        var safe = store.IsPostgres ? SafeCount(rows, after, _settled) : rows.Count; // SQLite has one writer at a time.
+        var safe = store.Engine.HasOneWriter ? rows.Count : SafeCount(rows, after, _settled);
         HeldBackSince = safe < rows.Count ? rows[safe].Created : 0;
         if (safe < rows.Count) _awaited ??= (rows[^1].Position, await WritersAsync().ConfigureAwait(false));
         return [.. rows.Take(safe).Where(row => !row.IsTemporary)];

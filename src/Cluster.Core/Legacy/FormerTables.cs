@@ -16,6 +16,6 @@ internal static class FormerTables
         if (!there.Contains("journal") || await db.CountAsync($"SELECT count(*) FROM {store.Table("ac_taken_over")}").ConfigureAwait(false) == 0) return "";
         var drops = string.Join(' ', there.Select(name => $"DROP TABLE {store.Table(name)};"));
         return $"The tables of the classic engine still hold the messages from before the upgrade. If you no longer need that engine, run: {drops}"
-            + (store.IsPostgres ? "" : " PRAGMA application_id = 0; VACUUM;");
+            + FormerStore.At(store, db).CleanUp;
     }
 }

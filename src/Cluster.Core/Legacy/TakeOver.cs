@@ -55,7 +55,7 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
     {
         _done = null;
         if (await db.CountAsync($"SELECT count(*) FROM {store.Table("ac_taken_over")}").ConfigureAwait(false) > 0) return null;
-        var former = new FormerStore(store, db);
+        var former = FormerStore.At(store, db);
         if (!await former.IsThereAsync().ConfigureAwait(false)) return null;
         if (await db.CountAsync($"SELECT count(*) FROM (SELECT 1 FROM {store.Table(JournalSchema.Journal)} LIMIT 1) j").ConfigureAwait(false) > 0)
             throw new ClusterStartException($"{StoreLocation.Describe(store)} holds rooms of the classic engine, and others that were written since. Give the classic engine's tables a database of their own, without any that begin with ac_.");
@@ -79,19 +79,14 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
     /// <summary>The transaction is committed.</summary>
     public async Task CommittedAsync(StoreSession db)
     {
-        var connection = db.Connection;
         if (_done is null) return;
         _done();
-        if (store.IsPostgres) return;
-        // All of it stands in the write-ahead log: the first message would wait until it is in the file.
-        await using var command = connection.CreateCommand();
-        command.CommandText = "PRAGMA wal_checkpoint(TRUNCATE)";
-        await command.ExecuteNonQueryAsync().ConfigureAwait(false);
+        await FormerStore.At(store, db).TakenOverAsync().ConfigureAwait(false);
     }
 
     private async Task<(long Entities, long Events)> CopyAsync(FormerStore former, StoreSession db)
     {
-        var (kept, id, beside) = (new KeptRows(store, db), "", new List<StoreStatement>());
+        var (kept, id, beside) = (KeptRows.At(store, db), "", new List<StoreStatement>());
         var total = await former.CountAsync(type).ConfigureAwait(false);
         var (entities, events, told) = (0L, 0L, Stopwatch.GetTimestamp());
         var (last, current) = (default(FormerRow), default(IFormerEntity));
@@ -189,6 +184,7 @@ internal sealed class TakeOver(StoreAddress store, string type, Func<IFormerEnti
     async Task IPreparationStep.BeforeMigrationsAsync(StoreSession db)
     {
         if (!store.IsPostgres || await Migrations.ExistsAsync(db, store, "ac_cluster").ConfigureAwait(false)) return;
-        if (!await new FormerStore(store, db).IsThereAsync().ConfigureAwait(false)) await PostgresFitness.ExpectUnicodeAsync(db, store).ConfigureAwait(false);
+        if (!await FormerStore.At(store, db).IsThereAsync().ConfigureAwait(false))
+            await PostgresFitness.ExpectUnicodeAsync(db, store).ConfigureAwait(false);
     }
 }

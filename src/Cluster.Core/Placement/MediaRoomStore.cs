@@ -11,14 +11,8 @@ internal sealed class MediaRoomStore(StoreAddress store) : IAsyncDisposable
     /// <exception cref="StoreUnavailableException">The store did not answer, or another writer held it for too long; the work may have been done.</exception>
     public Task<T> RunAloneAsync<T>(Func<StoreSession, Task<T>> work) => _line.TransactAsync(async db =>
     {
-        if (store.IsPostgres)
-        {
-            var rooms = store.Table(PlacementSchema.Rooms);
-            await db.RunAsync("SELECT pg_advisory_xact_lock(hashtext(@rooms))", ("rooms", rooms)).ConfigureAwait(false);
-            // The lock that every write takes, so it does not wait for maintenance. It keeps out nodes of 54aa57a, which lock the whole table.
-            await db.RunAsync($"LOCK TABLE {rooms} IN ROW EXCLUSIVE MODE").ConfigureAwait(false);
-        }
-
+        foreach (var statement in store.Sql.RunAloneOn(store.Table(PlacementSchema.Rooms)))
+            await db.RunAsync(statement.Sql, statement.Values!).ConfigureAwait(false);
         return await work(db).ConfigureAwait(false);
     });
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using ActorCluster.Membership;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Controllers;
@@ -16,7 +15,7 @@ internal sealed class ControllerStore : IAsyncDisposable
 
     public ControllerStore(StoreAddress store)
     {
-        _line = new StoreLine(store, store.IsPostgres ? ReadTimelineAsync : null);
+        _line = new StoreLine(store, async db => Timeline = await store.Engine.TimelineAsync(db).ConfigureAwait(false));
         (_rows, _hosts, _incarnations) = (store.Table("ac_controller"), store.Table("ac_controller_host"), store.Table("ac_life"));
         _isMember = $"EXISTS (SELECT 1 FROM {_incarnations} WHERE id = @life AND state = 'In')";
     }
@@ -97,6 +96,4 @@ internal sealed class ControllerStore : IAsyncDisposable
     public ValueTask DisposeAsync() => _line.DisposeAsync();
 
     private async Task<bool> ChangeAsync(string sql, params (string Name, object? Value)[] values) => await _line.WriteAsync(db => db.RunAsync(sql, values)).ConfigureAwait(false) > 0;
-
-    private async Task ReadTimelineAsync(StoreSession db) => Timeline = await PostgresMembershipTable.TimelineAsync(db).ConfigureAwait(false);
 }

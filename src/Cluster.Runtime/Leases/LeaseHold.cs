@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorCluster.Membership;
 using Akka.Coordination;
 
 namespace ActorCluster.Leases;

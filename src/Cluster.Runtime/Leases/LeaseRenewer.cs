@@ -62,7 +62,7 @@ internal sealed class LeaseRenewer
 
     private async Task RunAsync()
     {
-        await using var table = new LeaseTable(_store);
+        await using var table = LeaseTable.At(_store);
         // By itself: a statement may hang for longer than a lease lasts.
         await using var clock = new Timer(_ => Lose(hold => !hold.IsSure, "it could not be renewed in time"), null, Tick, Tick);
         while (!_ended.IsCompleted)

@@ -42,6 +42,11 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     public static MembershipTable At(StoreAddress store, NodeTimes times) =>
         store.IsPostgres ? new PostgresMembershipTable(store, times) : new SqliteMembershipTable(store);
 
+    /// <summary>Tells a process that is not a node, such as the tool, whether an incarnation holds its lock.</summary>
+    public static Task<bool> IsRunningAsync(StoreSession db, StoreAddress store, long incarnationId) => store.IsPostgres
+        ? PostgresMembershipTable.IsLockedAsync(db, incarnationId)
+        : Task.FromResult(SqliteMembershipTable.IsLocked(store, incarnationId));
+
     /// <summary>
     /// Inserts this incarnation's row as starting, and takes the lock that is released when its process ends.
     /// Idempotent.
@@ -97,8 +102,9 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
             $"DELETE FROM {Drains} WHERE life = @life OR life NOT IN (SELECT id FROM {Incarnations} WHERE state = 'In')",
             ("life", incarnationId)).ConfigureAwait(false);
         if (drainBy is { } by)
-            await db.RunAsync($"INSERT INTO {Drains} SELECT id, @by FROM {Incarnations} WHERE id = @life AND state = 'In'",
-            ("by", by.ToUnixTimeMilliseconds()), ("life", incarnationId)).ConfigureAwait(false);
+            await db.RunAsync(
+                $"INSERT INTO {Drains} SELECT id, @by FROM {Incarnations} WHERE id = @life AND state = 'In'",
+                ("by", by.ToUnixTimeMilliseconds()), ("life", incarnationId)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
@@ -153,8 +159,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
             $"WHERE id = @id AND NOT EXISTS (SELECT 1 FROM {Incarnations} WHERE state IN ('In', 'Founding'))",
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0) return false;
         await db.RunAsync($"UPDATE {Cluster} SET id = @cluster, settings = @settings, secret_mark = @mark",
-            ("cluster", cluster), ("settings", settings), ("mark", secretFingerprint))
-                .ConfigureAwait(false);
+            ("cluster", cluster), ("settings", settings), ("mark", secretFingerprint)).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return true;
     });
@@ -171,7 +176,8 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
             ("cluster", cluster), ("id", Self!.Id)).ConfigureAwait(false) == 0)
             return (await ReadAsync(db).ConfigureAwait(false)).Find(Self.Id) is { State: IncarnationState.Up } entered
                 && entered.Cluster == cluster;
-        await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1, secret_mark = @mark", ("mark", secretFingerprint)).ConfigureAwait(false);
+        await db.RunAsync($"UPDATE {Cluster} SET next_place = next_place + 1, secret_mark = @mark", ("mark", secretFingerprint))
+            .ConfigureAwait(false);
         await new EventTable(Store, db)
             .AddAsync(new($"in-{Self.Id}", ClusterEvent.In, Self.Name, $"{Self.Name} has joined")).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using ActorCluster.Storage;
-using Npgsql;
 
 namespace ActorCluster.Membership;
 
@@ -13,6 +12,13 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
     private long _openedAt;
     private bool _holdsLock;
     private bool _knowsTimeline;
+
+    public static async Task<bool> IsLockedAsync(StoreSession db, long incarnationId)
+    {
+        const string Held = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 1 "
+            + "AND (CAST(classid AS bigint) << 32 | CAST(objid AS bigint)) = @life";
+        return await db.CountAsync(Held, ("life", incarnationId)).ConfigureAwait(false) > 0;
+    }
 
     protected override void Opened()
     {
@@ -40,7 +46,7 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
     protected override async Task WriteHeartbeatAsync(StoreSession db)
     {
         if (!_holdsLock) await TakeLockAsync(db).ConfigureAwait(false);
-        if (!_knowsTimeline) Timeline = await TimelineAsync(db).ConfigureAwait(false);
+        if (!_knowsTimeline) Timeline = await Store.Engine.TimelineAsync(db).ConfigureAwait(false);
         _knowsTimeline = true; // It cannot change while a session to a primary lasts.
         await db.RunAsync($"UPDATE {Incarnations} SET pulse = pulse + 1 WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false);
     }
@@ -51,22 +57,6 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
         await db.AskAsync("SELECT pg_try_advisory_xact_lock(@id)", ("id", incarnation.Id)).ConfigureAwait(false) is true
             ? new EndsWithTransaction()
             : null;
-
-    /// <summary>Changes when a standby is promoted; empty if the service does not tell.</summary>
-    /// <exception cref="NpgsqlException">Any other failure, such as the server's shutdown.</exception>
-    public static async Task<string> TimelineAsync(StoreSession db)
-    {
-        try
-        {
-            return (string)(await db.AskAsync("SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)").ConfigureAwait(false))!;
-        }
-        catch (PostgresException refused) when (refused.SqlState
-            is PostgresErrorCodes.InsufficientPrivilege or PostgresErrorCodes.UndefinedFunction or PostgresErrorCodes.FeatureNotSupported
-            or PostgresErrorCodes.ObjectNotInPrerequisiteState or PostgresErrorCodes.InternalError)
-        {
-            return "";
-        }
-    }
 
     private sealed class EndsWithTransaction : IDisposable
     {

@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 using System.Globalization;
 using ActorCluster.Hosting;
 using ActorCluster.Storage;
-using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Membership;
 
@@ -26,9 +25,15 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
     /// </summary>
     public static string FolderOf(StoreAddress store)
     {
-        var file = new FileInfo(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource);
+        var file = new FileInfo(SqliteEngine.PathOf(store));
         return (file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true)!).FullName + ".lives";
     }
+
+    public static bool IsLocked(StoreAddress store, long incarnationId) => IsLocked(LockOf(store, incarnationId));
+
+    /// <summary>Whether any node is running. It works even if the database is damaged or missing.</summary>
+    public static bool IsAnyLocked(StoreAddress store) =>
+        FolderOf(store) is var folder && Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*.lock").Any(IsLocked);
 
     public static string LockOf(StoreAddress store, long incarnationId) =>
         Path.Combine(FolderOf(store), incarnationId.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
@@ -93,6 +98,19 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
         catch (FileNotFoundException) { } // It has left gracefully.
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException) { return Task.FromResult<IDisposable?>(null); }
         return Task.FromResult<IDisposable?>(new LeftoverFiles(this, incarnation.Id, taken));
+    }
+
+    private static bool IsLocked(string file)
+    {
+        try
+        {
+            File.OpenRead(file).Dispose();
+            return false;
+        }
+        catch (IOException cause)
+        {
+            return cause is not (FileNotFoundException or DirectoryNotFoundException);
+        }
     }
 
     private string LockOf(long incarnationId) => LockOf(Store, incarnationId);

@@ -130,6 +130,6 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         public string Value { get; private set; } = "";
 
         public async Task BeforeMigrationsAsync(StoreSession db) =>
-            Value = await StoreOrigin.PlaceOfAsync(db, store).ConfigureAwait(false);
+            Value = await store.Engine.IdentityAsync(db, store).ConfigureAwait(false);
     }
 }

@@ -7,9 +7,6 @@ internal static partial class Migrations
 {
     public const string Table = "ac_migration";
 
-    /// <summary>A statement that waits for a table lock holds up all writers behind it, so it gives up soon and is tried again.</summary>
-    private const int LockWaitMs = 250;
-
     /// <summary>Runs in the caller's transaction, under the lock that lets one node prepare the database at a time.</summary>
     /// <remarks>Where nothing is missing it only reads. Records of a newer release are passed over.</remarks>
     public static async Task ApplyAsync(StoreSession db, StoreAddress store, IEnumerable<Migration> migrations)
@@ -21,13 +18,19 @@ internal static partial class Migrations
             : [];
         var missing = migrations.Where(migration => !applied.Contains((migration.Feature, migration.Number))).ToList();
         if (missing.Count == 0) return;
+        await store.Engine.MigrateAsync(db, store, () => ApplyMissingAsync(db, store, missing, isRecorded)).ConfigureAwait(false);
+    }
 
-        if (store.IsPostgres)
-        {
-            await db.RunAsync($"SET LOCAL lock_timeout = {LockWaitMs}").ConfigureAwait(false);
-            await MakeSchemaAsync(db, store).ConfigureAwait(false);
-        }
+    /// <summary>Whether a table or an index of this name is there.</summary>
+    public static async Task<bool> ExistsAsync(StoreSession db, StoreAddress store, string name) =>
+        await db.CountAsync(store.Sql.CountNamed, ("name", store.Table(name))).ConfigureAwait(false) > 0;
 
+    public static async Task<HashSet<string>> TablesAsync(StoreSession db, StoreAddress store) =>
+        [.. await db.ReadAsync(row => row.GetString(0), store.Sql.TableNames, ("schema", store.Schema)).ConfigureAwait(false)];
+
+    private static async Task ApplyMissingAsync(StoreSession db, StoreAddress store, List<Migration> missing, bool isRecorded)
+    {
+        var table = store.Table(Table);
         if (!isRecorded)
         {
             await db.RunAsync($"CREATE TABLE {table}(feature TEXT NOT NULL, number INTEGER NOT NULL, applied_at BIGINT NOT NULL, PRIMARY KEY(feature, number))")
@@ -40,22 +43,6 @@ internal static partial class Migrations
             await db.RunAsync($"INSERT INTO {table} VALUES(@feature, @number, {store.Sql.NowMs})", ("feature", migration.Feature), ("number", migration.Number))
                 .ConfigureAwait(false);
         }
-
-        if (store.IsPostgres) await db.RunAsync("SET LOCAL lock_timeout = 0").ConfigureAwait(false);
-    }
-
-    /// <summary>Whether a table or an index of this name is there.</summary>
-    public static async Task<bool> ExistsAsync(StoreSession db, StoreAddress store, string name) =>
-        await db.CountAsync(store.Sql.CountNamed, ("name", store.Table(name))).ConfigureAwait(false) > 0;
-
-    public static async Task<HashSet<string>> TablesAsync(StoreSession db, StoreAddress store) =>
-        [.. await db.ReadAsync(row => row.GetString(0), store.Sql.TableNames, ("schema", store.Schema)).ConfigureAwait(false)];
-
-    public static async Task MakeSchemaAsync(StoreSession db, StoreAddress store)
-    {
-        // Even IF NOT EXISTS takes a right to the whole database.
-        if (await db.CountAsync("SELECT count(*) FROM pg_namespace WHERE nspname = @schema", ("schema", store.Schema)).ConfigureAwait(false) == 0)
-            await db.RunAsync($"CREATE SCHEMA IF NOT EXISTS \"{store.Schema}\"").ConfigureAwait(false);
     }
 
     private static async Task RunAsync(StoreSession db, StoreAddress store, string statement)

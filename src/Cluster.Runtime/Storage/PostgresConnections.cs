@@ -86,7 +86,7 @@ internal sealed class PostgresConnections : IDisposable
             throw;
         }
 
-        StoreSession Session(CancellationToken left) => new(connection, null, kind.StatementSeconds) { Left = left, Abandoned = Count };
+        PostgresSession Session(CancellationToken left) => new(connection, null, kind.StatementSeconds) { Left = left, Abandoned = Count };
     }
 
     private void InitializePooled(string host, NpgsqlDataSourceBuilder pool)
@@ -99,10 +99,10 @@ internal sealed class PostgresConnections : IDisposable
                 using var command = new NpgsqlCommand(first, connection);
                 AdmitPooled(command.ExecuteScalar());
             },
-            async connection => AdmitPooled(await new StoreSession(connection, null, seconds).AskAsync(first).ConfigureAwait(false)));
+            async connection => AdmitPooled(await new PostgresSession(connection, null, seconds).AskAsync(first).ConfigureAwait(false)));
 
         void AdmitPooled(object? server) =>
-            Admit(Hosts.Current is { } current && current.Host == host ? current : throw new NpgsqlException(StoreSession.TakenOver), server);
+            Admit(Hosts.Current is { } current && current.Host == host ? current : throw new NpgsqlException(PostgresSession.TakenOver), server);
     }
 
     private string FirstStatement(SessionKind kind) => $"{WritableServer}; {kind.SetupOf(_schema)}";

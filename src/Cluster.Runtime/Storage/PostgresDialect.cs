@@ -28,6 +28,12 @@ internal sealed class PostgresDialect : SqlDialect
 
     public override string CountNamed => "SELECT count(to_regclass(@name))";
 
+    public override string UniqueKeyColumns => """
+        SELECT t.relname, CAST(i.indexrelid AS text), a.attname FROM pg_index i JOIN pg_class t ON t.oid = i.indrelid JOIN pg_namespace s ON s.oid = t.relnamespace
+        JOIN pg_attribute a ON a.attrelid = t.oid AND a.attnum = ANY((CAST(i.indkey AS smallint[]))[0:i.indnkeyatts - 1])
+        WHERE s.nspname = @schema AND i.indisunique AND i.indisvalid AND i.indpred IS NULL AND i.indexprs IS NULL
+        """;
+
     public override string Table(string schema, string name) => $"\"{schema.Replace("\"", "\"\"", StringComparison.Ordinal)}\".{name}";
 
     public override string RandomBelow(long bound) => $"floor(random() * {bound})";
@@ -61,4 +67,13 @@ internal sealed class PostgresDialect : SqlDialect
         $"CROSS JOIN LATERAL (SELECT * FROM {table} {alias} WHERE {condition} OFFSET 0) {alias}";
 
     public override string JsonElements(string parameter) => $"json_array_elements(CAST(@{parameter} AS json))";
+
+    public override IReadOnlyList<string> ReplicateWithoutKey(string table) => [$"ALTER TABLE {table} REPLICA IDENTITY FULL"];
+
+    public override IReadOnlyList<StoreStatement> RunAloneOn(string table) =>
+    [
+        new("SELECT pg_advisory_xact_lock(hashtext(@table))", ("table", table)),
+        // Every write takes this lock, so it does not wait for maintenance. It excludes nodes of 0.2.0, which lock the whole table.
+        new($"LOCK TABLE {table} IN ROW EXCLUSIVE MODE"),
+    ];
 }

@@ -1,6 +1,6 @@
 namespace ActorCluster.Storage;
 
-/// <summary>Where the SQL of the two databases differs. Code asks which database it has only where a mechanism differs, such as a lock.</summary>
+/// <summary>Where the SQL of the two databases differs. <see cref="StoreEngine"/> has the mechanisms that differ.</summary>
 internal abstract class SqlDialect
 {
     /// <summary>The database's clock, in milliseconds since 1970.</summary>
@@ -35,6 +35,9 @@ internal abstract class SqlDialect
 
     /// <summary>Counts the tables and indexes that are called <c>@name</c>, given as <see cref="Table"/> returns it.</summary>
     public abstract string CountNamed { get; }
+
+    /// <summary>Selects table, key and column for each column of the unique keys in <c>@schema</c> that cover all rows.</summary>
+    public abstract string UniqueKeyColumns { get; }
 
     /// <summary>A table's name as SQL takes it.</summary>
     public abstract string Table(string schema, string name);
@@ -72,4 +75,10 @@ internal abstract class SqlDialect
 
     /// <summary>A table with a row for each element of a JSON array, in the column <c>value</c>.</summary>
     public abstract string JsonElements(string parameter);
+
+    /// <summary>The statements that let rows be deleted from a table without a key while it is replicated.</summary>
+    public abstract IReadOnlyList<string> ReplicateWithoutKey(string table);
+
+    /// <summary>The statements after which a transaction is the only one that has run them for this table.</summary>
+    public abstract IReadOnlyList<StoreStatement> RunAloneOn(string table);
 }

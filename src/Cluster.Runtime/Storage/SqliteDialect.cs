@@ -30,6 +30,11 @@ internal sealed class SqliteDialect : SqlDialect
 
     public override string CountNamed => "SELECT count(*) FROM sqlite_master WHERE name = @name";
 
+    public override string UniqueKeyColumns => """
+        SELECT t.name, i.name, coalesce(c.name, '') FROM sqlite_master t, pragma_index_list(t.name) i, pragma_index_info(i.name) c WHERE t.type = 'table' AND i."unique" AND NOT i.partial
+        UNION ALL SELECT t.name, '', c.name FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table' AND c.pk > 0
+        """;
+
     public override string Table(string schema, string name) => name;
 
     public override string RandomBelow(long bound) => $"abs(random() % {bound})";
@@ -55,4 +60,8 @@ internal sealed class SqliteDialect : SqlDialect
     public override string LookUp(string table, string alias, string condition) => $"CROSS JOIN {table} {alias} ON {condition}";
 
     public override string JsonElements(string parameter) => $"json_each(@{parameter})";
+
+    public override IReadOnlyList<string> ReplicateWithoutKey(string table) => [];
+
+    public override IReadOnlyList<StoreStatement> RunAloneOn(string table) => []; // SQLite has one writer at a time.
 }

@@ -16,33 +16,19 @@ internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, st
 
     public StoreHealth Health { get; } = new();
 
-    public SqlDialect Sql => IsPostgres ? PostgresDialect.Instance : SqliteDialect.Instance;
+    public StoreEngine Engine => IsPostgres ? PostgresEngine.Instance : SqliteEngine.Instance;
+
+    public SqlDialect Sql => Engine.Sql;
+
+    /// <summary>The file that holds the database; null for a server.</summary>
+    public string? File => Engine.FileOf(this);
 
     /// <summary>A table's name as SQL takes it.</summary>
     public string Table(string name) => Sql.Table(Schema, name);
 
     /// <summary>Opens a session of one's own. The caller disposes it.</summary>
-    public async Task<StoreSession> OpenAsync(SessionKind kind, SqliteOpenMode mode = SqliteOpenMode.ReadWriteCreate)
-    {
-        if (IsPostgres) return await Postgres.OpenAsync(kind).ConfigureAwait(false);
-        var text = new SqliteConnectionStringBuilder(ConnectionString) { Pooling = false, Mode = mode };
-        // SQLite's own wait for a busy file comes on top of the driver's.
-        var db = new StoreSession(new SqliteConnection(text.ConnectionString), null, Math.Max(0, kind.StatementSeconds - 1));
-        try
-        {
-            db.Connection.Open();
-            SqliteDurability.Apply((SqliteConnection)db.Connection);
-            await db.RunAsync($"PRAGMA busy_timeout = {(kind.StatementSeconds > 0 ? 1_000 : 5_000)}").ConfigureAwait(false);
-            // What users had stored must not stay in the file's free space.
-            await db.RunAsync("PRAGMA secure_delete = ON").ConfigureAwait(false);
-            return db;
-        }
-        catch
-        {
-            await db.DisposeAsync().ConfigureAwait(false);
-            throw;
-        }
-    }
+    public Task<StoreSession> OpenAsync(SessionKind kind, SqliteOpenMode mode = SqliteOpenMode.ReadWriteCreate) =>
+        Engine.OpenAsync(this, kind, mode);
 
     /// <summary>Never the connection string, which may hold a password.</summary>
     public override string ToString() => IsPostgres ? $"PostgreSQL, schema {Schema}" : "SQLite";

@@ -1,5 +1,3 @@
-using Microsoft.Data.Sqlite;
-
 namespace ActorCluster.Storage;
 
 /// <summary>Where a database was last served. The record travels with every copy, so it differs from where the copy is.</summary>
@@ -21,18 +19,8 @@ internal sealed record StoreOrigin(string Here, string? Before)
         [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), place TEXT NOT NULL)"];
 
     public static async Task<StoreOrigin> ReadAsync(StoreSession db, StoreAddress store) => new(
-        await PlaceOfAsync(db, store).ConfigureAwait(false),
+        await store.Engine.IdentityAsync(db, store).ConfigureAwait(false),
         await db.AskAsync($"SELECT place FROM {store.Table(Table)}").ConfigureAwait(false) as string);
-
-    /// <summary>The same for all nodes of one database, whichever address they reach it by.</summary>
-    public static async Task<string> PlaceOfAsync(StoreSession db, StoreAddress store)
-    {
-        if (!store.IsPostgres) return StoreLocation.RealPathOf(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource);
-        var server = await db.AskAsync("SELECT has_function_privilege('pg_control_system()', 'EXECUTE')").ConfigureAwait(false) is true
-            ? await db.AskAsync("SELECT CAST(system_identifier AS text) FROM pg_control_system()").ConfigureAwait(false)
-            : "";
-        return $"{server}/{await db.AskAsync("SELECT current_database()").ConfigureAwait(false)}/{store.Schema}";
-    }
 
     public Task<int> WriteAsync(StoreSession db, StoreAddress store) =>
         db.RunAsync($"INSERT INTO {store.Table(Table)} VALUES(1, @place) ON CONFLICT (one) DO UPDATE SET place = excluded.place", ("place", Here));

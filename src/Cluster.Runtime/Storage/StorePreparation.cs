@@ -11,8 +11,6 @@ namespace ActorCluster.Storage;
 /// </summary>
 internal static class StorePreparation
 {
-    public const string TablesLock = "hashtext('actorcluster tables')";
-
     /// <summary>A table that is there while a restore is not done.</summary>
     public const string HalfRestored = "ac_restoring";
 
@@ -34,7 +32,8 @@ internal static class StorePreparation
     private static async Task<string?> PrepareAsync(
         StoreSession db, StoreAddress store, IReadOnlyList<Migration> migrations, IReadOnlyList<IPreparationStep> steps)
     {
-        await using var transaction = await BeginAsync(db, store).ConfigureAwait(false);
+        await using var transaction = await db.BeginAsync().ConfigureAwait(false);
+        await store.Engine.LockSchemaAsync(db).ConfigureAwait(false);
         foreach (var step in steps) await step.BeforeMigrationsAsync(db).ConfigureAwait(false);
         await Migrations.ApplyAsync(db, store, migrations).ConfigureAwait(false);
         foreach (var step in steps)
@@ -78,21 +77,7 @@ internal static class StorePreparation
     private static async Task<string?> OnceAsync(StoreAddress store, Func<StoreSession, Task<string?>> prepare)
     {
         await store.Reach().ConfigureAwait(false);
-        if (!store.IsPostgres) Directory.CreateDirectory(Path.GetDirectoryName(PathOf(store))!);
-        await using var db = await store.OpenAsync(store.IsPostgres ? SessionKind.Schema : SessionKind.Writer).ConfigureAwait(false);
-        await (store.IsPostgres
-            ? PostgresFitness.ExpectOwnSessionAsync(db, store)
-            : db.RunAsync("PRAGMA journal_mode = WAL; PRAGMA cache_size = -65536")).ConfigureAwait(false);
-        return await prepare(db).ConfigureAwait(false);
-    }
-
-    /// <summary>Waits until no other node prepares the database, and no restore runs. Locks no table.</summary>
-    private static async Task<StoreTransaction> BeginAsync(StoreSession db, StoreAddress store)
-    {
-        var transaction = await db.BeginAsync().ConfigureAwait(false);
-        if (!store.IsPostgres) return transaction;
-        await db.RunAsync($"SELECT pg_advisory_xact_lock({TablesLock})").ConfigureAwait(false);
-        return transaction;
+        return await store.Engine.PrepareAsync(store, prepare).ConfigureAwait(false);
     }
 
     /// <summary>The cause and its fix; null for a failure that passes by itself.</summary>
@@ -116,5 +101,5 @@ internal static class StorePreparation
 
     private static bool IsFull(Exception cause) => cause.HResult is 28 or unchecked((int)0x80070070);
 
-    private static string PathOf(StoreAddress store) => new SqliteConnectionStringBuilder(store.ConnectionString).DataSource;
+    private static string PathOf(StoreAddress store) => SqliteEngine.PathOf(store);
 }

@@ -4,33 +4,26 @@ using Npgsql;
 namespace ActorCluster.Storage;
 
 /// <summary>Runs statements on one connection, the same way on both databases. One call at a time.</summary>
-/// <remarks>
-/// A statement on PostgreSQL is never cancelled. A cancelled commit stops waiting for the synchronous standby and becomes visible all the same, so
-/// users could see a message that a fail-over then loses. A statement that takes too long is abandoned instead, and the session is of no more use.
-/// </remarks>
 /// <param name="connection">Open.</param>
 /// <param name="transaction">Ended by the caller that began it; null for none, or for one of <see cref="BeginAsync"/>.</param>
-/// <param name="secondsMax">For one statement; 0 for no limit.</param>
-internal sealed class StoreSession(DbConnection connection, DbTransaction? transaction, int secondsMax = 0) : IAsyncDisposable
+internal abstract class StoreSession(DbConnection connection, DbTransaction? transaction) : IAsyncDisposable
 {
-    public const string TakenOver = "Another database host has taken over.";
-
     private const int StatementsMax = 1_000;
-
-    private Task? _abandoned;
 
     public DbConnection Connection { get; } = connection;
 
-    /// <inheritdoc cref="PostgresHosts.Choice.Left" />
-    public CancellationToken Left { get; init; }
-
-    /// <summary>Told of a statement that is abandoned.</summary>
-    public Action<Task>? Abandoned { get; init; }
-
     /// <summary>Whether further statements can be sent.</summary>
-    public bool IsUsable => _abandoned is null && !Left.IsCancellationRequested && Connection.State == System.Data.ConnectionState.Open;
+    public virtual bool IsUsable => Connection.State == System.Data.ConnectionState.Open;
 
-    private bool IsPostgres => Connection is NpgsqlConnection;
+    /// <summary>Whether a statement was abandoned, and may still be running.</summary>
+    protected virtual bool HasAbandoned => false;
+
+    /// <summary>The driver's time limit for a command, in seconds; 0 for none.</summary>
+    protected abstract int CommandTimeout { get; }
+
+    /// <summary>A session without time limits on a connection that the caller has opened.</summary>
+    public static StoreSession On(DbConnection connection, DbTransaction? transaction = null) =>
+        connection is NpgsqlConnection ? new PostgresSession(connection, transaction) : new SqliteSession(connection, transaction);
 
     /// <summary>Returns how many rows were changed.</summary>
     public Task<int> RunAsync(string sql, params (string Name, object? Value)[] values) =>
@@ -78,52 +71,24 @@ internal sealed class StoreSession(DbConnection connection, DbTransaction? trans
     }
 
     /// <summary>Begins a transaction that writes. On SQLite nobody else writes until it ends.</summary>
-    public async Task<StoreTransaction> BeginAsync()
-    {
-        // Whatever the server's default is: what is read after a wait for a lock must be current.
-        if (IsPostgres) await RunAsync("BEGIN ISOLATION LEVEL READ COMMITTED").ConfigureAwait(false);
-        else await Task.Run(() => RunAsync("BEGIN IMMEDIATE")).ConfigureAwait(false); // SQLite's driver blocks.
-        return new StoreTransaction(this);
-    }
+    public abstract Task<StoreTransaction> BeginAsync();
 
     /// <summary>Runs a command of <see cref="Connection"/> within the session's time limit.</summary>
     /// <exception cref="TimeoutException">It was abandoned, and may still take effect.</exception>
-    public async Task<T> AwaitAsync<T>(Func<Task<T>> run)
-    {
-        if (!IsPostgres) return await run().ConfigureAwait(false);
-        if (!IsUsable) throw new NpgsqlException("The connection to the database has ended.");
-        var running = run();
-        var limit = secondsMax > 0 ? TimeSpan.FromSeconds(secondsMax) : Timeout.InfiniteTimeSpan;
-        await ((Task)running).WaitAsync(limit, Left).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (running.IsCompleted) return await running.ConfigureAwait(false);
-        _abandoned = running;
-        Abandoned?.Invoke(running);
-        throw new TimeoutException(Left.IsCancellationRequested ? TakenOver : $"No answer within {secondsMax} s.");
-    }
+    public abstract Task<T> AwaitAsync<T>(Func<Task<T>> run);
 
     public DbCommand Command(string sql, params (string Name, object? Value)[] values)
     {
         var command = Connection.CreateCommand();
         command.CommandText = sql;
         command.Transaction = transaction;
-        command.CommandTimeout = IsPostgres ? 0 : secondsMax;
+        command.CommandTimeout = CommandTimeout;
         SqlRows.Bind(command.Parameters, command.CreateParameter, values);
         return command;
     }
 
     /// <summary>Closes the connection; after an abandoned statement, once that has ended.</summary>
-    public ValueTask DisposeAsync()
-    {
-        if (_abandoned is null) return Connection.DisposeAsync();
-        _ = CloseAfterAsync(_abandoned);
-        return ValueTask.CompletedTask;
-    }
-
-    private async Task CloseAfterAsync(Task abandoned)
-    {
-        await abandoned.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await Connection.DisposeAsync().ConfigureAwait(false);
-    }
+    public virtual ValueTask DisposeAsync() => Connection.DisposeAsync();
 
     private async Task<T> UseAsync<TCommand, T>(TCommand command, Func<TCommand, Task<T>> run)
         where TCommand : IDisposable
@@ -134,7 +99,7 @@ internal sealed class StoreSession(DbConnection connection, DbTransaction? trans
         }
         finally
         {
-            if (_abandoned is null) command.Dispose();
+            if (!HasAbandoned) command.Dispose();
         }
     }
 }

@@ -14,7 +14,7 @@ internal sealed class WriteTurn(StoreAddress store) : IDisposable
     /// <exception cref="IOException">The store's folder is away.</exception>
     public async Task EnterAsync()
     {
-        if (store.IsPostgres || !_late.IsCompleted) return;
+        if (!store.Engine.HasOneWriter || !_late.IsCompleted) return;
         var turnstile = _turnstile ??= WriteTurnstile.Of(store);
         // Not on the pool, which whoever has the turn needs to end it.
         var entered = Task.Factory.StartNew(turnstile.Enter, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);

@@ -52,7 +52,7 @@ public sealed class PostgresLeaseTests(PostgresServer server) : StoreLeaseTests,
     [Fact]
     public async Task A_lock_that_was_gone_while_its_holder_renewed_proves_no_death()
     {
-        await using var ann = new LeaseTable(StoreLocation.Of(new StoreOptions { Postgres = server.ConnectionString }));
+        await using var ann = LeaseTable.At(StoreLocation.Of(new StoreOptions { Postgres = server.ConnectionString }));
         var (held, lease) = (await ann.EnterAsync(), LeaseAt(server.ConnectionString).Settings);
         Assert.Single(await ann.TakeAsync([lease]));
 

@@ -26,7 +26,7 @@ public sealed class SqliteFileTests : IDisposable
 
         Assert.Equal(1, await session.CountAsync("SELECT * FROM seen"));
         Assert.Equal(1, await session.CountAsync(FullSync));
-        Assert.Equal(1, await new StoreSession(journal, null).CountAsync(FullSync));
+        Assert.Equal(1, await StoreSession.On(journal).CountAsync(FullSync));
         Assert.Equal([1], await new StoreReader(_store.Address).ReadAsync(new(FullSync), row => row.GetInt32(0)));
     }
 

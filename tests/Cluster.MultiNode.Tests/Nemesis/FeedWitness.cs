@@ -34,7 +34,7 @@ internal sealed class FeedWitness : IDisposable
     /// <summary>Waits until the feed has reached the journal's end, and returns what is wrong.</summary>
     public async Task<IReadOnlyList<string>> JudgeAsync(NpgsqlConnection store, TimeSpan within)
     {
-        var heads = await new StoreSession(store, null).ReadAsync(
+        var heads = await StoreSession.On(store).ReadAsync(
             row => (Room: row.GetString(0), Seq: row.GetInt64(1)),
             "SELECT persistence_id, max(sequence_number) FROM ac_journal WHERE strpos(persistence_id, chr(1)) = 0 GROUP BY 1");
         for (var since = Stopwatch.StartNew(); since.Elapsed < within && Behind().Count > 0;) await Task.Delay(100);

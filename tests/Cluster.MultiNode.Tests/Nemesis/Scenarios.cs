@@ -174,7 +174,7 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
     private async Task<List<(int Node, long Life)>> MembersAsync()
     {
         await using var admin = await arena.Store.OpenAsync();
-        return await new Storage.StoreSession(admin, null).ReadAsync(
+        return await Storage.StoreSession.On(admin).ReadAsync(
             row => (arena.Nodes.Index().First(n => n.Item.Name == row.GetString(0)).Index, row.GetInt64(1)), "SELECT name, place FROM ac_life WHERE state = 'In' ORDER BY place");
     }
 

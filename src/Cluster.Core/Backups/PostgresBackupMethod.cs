@@ -1,0 +1,71 @@
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Backups;
+
+/// <summary>A backup of PostgreSQL is a dump of the schema. A restore takes such a dump, or a backup of SQLite.</summary>
+internal sealed class PostgresBackupMethod : BackupMethod
+{
+    public override Task<int> CheckServerAsync(WholeStore source, CancellationToken cancel) =>
+        PostgresTools.ExpectVersionOfAsync(source, "pg_dump", cancel);
+
+    /// <summary>The rows are counted in the snapshot that is dumped.</summary>
+    public override async Task<SortedDictionary<string, long>> CopyAsync(WholeStore source, string file, CancellationToken cancel)
+    {
+        await source.Db.RunAsync("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY").ConfigureAwait(false);
+        var snapshot = await source.TextAsync("SELECT pg_export_snapshot()").ConfigureAwait(false);
+        string[] arguments = ["--format=custom", $"--schema={source.Address.Schema}", $"--snapshot={snapshot}", $"--file={file}"];
+        await PostgresTools.RunAsync("pg_dump", source, arguments, cancel).ConfigureAwait(false);
+        return await source.RowsAsync().ConfigureAwait(false);
+    }
+
+    public override Task VerifyAsync(Backup backup, CancellationToken cancel) =>
+        PostgresTools.RunAsync("pg_restore", null, ["--file=-", backup.Copy], cancel);
+
+    public override async Task<IReadOnlyList<string>> RestoreAsync(
+        Backup backup, StoreAddress store, IReadOnlyList<Migration> schema, CancellationToken cancel)
+    {
+        using var target = await WholeStore.OpenAsync(store).ConfigureAwait(false);
+        await RejectIfTakenAsync(target).ConfigureAwait(false);
+        if (((Npgsql.NpgsqlConnection)target.Db.Connection).PostgreSqlVersion.Major is var server && server < backup.Manifest.PostgresVersion)
+            throw new BackupException(
+                $"The backup is of PostgreSQL {backup.Manifest.PostgresVersion}, and this server is {server}. Restore it into that version or a newer one.");
+        // A backup of 0.2.0 records no version, and may need the newer programs that it was made with.
+        if (backup.Manifest.PostgresVersion > 0) await PostgresTools.ExpectVersionOfAsync(target, "pg_restore", cancel).ConfigureAwait(false);
+        if (!backup.IsPostgres) await PostgresFitness.ExpectUnicodeAsync(target.Db, store).ConfigureAwait(false);
+        await backup.VerifyAsync(cancel).ConfigureAwait(false);
+        await target.Db.RunAsync($"SELECT pg_advisory_lock({PostgresEngine.SchemaLock})").ConfigureAwait(false); // A node that starts meanwhile waits.
+        await RejectIfTakenAsync(target).ConfigureAwait(false);
+        await PostgresEngine.MakeSchemaAsync(target.Db, store).ConfigureAwait(false);
+        if (backup.IsPostgres)
+        {
+            // pg_restore commits by itself: no node may take the store for whole before the rest is done.
+            await target.Db.RunAsync($"CREATE TABLE IF NOT EXISTS {store.Table(StorePreparation.HalfRestored)}()").ConfigureAwait(false);
+            await PostgresTools.RunAsync(
+                "pg_restore", target, ["--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy], cancel)
+                .ConfigureAwait(false);
+        }
+        await target.Db.RunAsync($"BEGIN; DROP TABLE IF EXISTS {store.Table(StorePreparation.HalfRestored)}").ConfigureAwait(false);
+        var leftOut = backup.IsPostgres ? [] : await SqliteToPostgres.CopyAsync(backup.Copy, target, schema).ConfigureAwait(false);
+        await target.ExpectAsync(backup.Manifest.Rows.Where(table => !leftOut.Contains(table.Key))).ConfigureAwait(false);
+        await Restore.EndIncarnationsAsync(target).ConfigureAwait(false);
+        await target.Db.RunAsync($"ANALYZE {store.Table(JournalSchema.Journal)}; COMMIT").ConfigureAwait(false);
+        return leftOut;
+    }
+
+    private static async Task RejectIfTakenAsync(WholeStore target)
+    {
+        var store = target.Address;
+        var tables = await target.TablesAsync().ConfigureAwait(false);
+        var incarnations = tables.Contains("ac_life")
+            ? await target.Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}").ConfigureAwait(false)
+            : [];
+        foreach (var id in incarnations)
+            if (await PostgresMembershipTable.IsLockedAsync(target.Db, id).ConfigureAwait(false)) throw Restore.Runs(store);
+        if (tables.Any(table => table != StorePreparation.HalfRestored))
+            throw new BackupException(
+                $"{StoreLocation.Describe(store)} has tables, which will not be overwritten. Name another database, or run: " +
+                $"ALTER SCHEMA {store.Schema} RENAME TO {store.Schema}_before");
+    }
+}

@@ -1,0 +1,36 @@
+using ActorCluster.Storage;
+
+namespace ActorCluster.Legacy;
+
+internal sealed class PostgresFormerStore(StoreAddress store, StoreSession db) : FormerStore(store, db)
+{
+    public override string CleanUp => "";
+
+    protected override string NowMs => "(extract(epoch FROM clock_timestamp())*1000)::bigint";
+
+    protected override int KnownVersion => 7;
+
+    protected override string VersionQuery => $"SELECT version FROM {Table("schema_version")}";
+
+    /// <summary>Its nodes lock no files.</summary>
+    public override async Task<List<FormerMember>> MembersAsync() =>
+        (await base.MembersAsync().ConfigureAwait(false)).ConvertAll(member => member with { LockPath = null });
+
+    public override async Task<bool?> HoldsAsync(FormerMember member)
+    {
+        // A free lock proves nothing by itself: after a restart of the server, no node has retaken its lock at once.
+        var isFree = await Db.ReadAsync(
+            row => row.GetBoolean(0),
+            $"SELECT pg_try_advisory_xact_lock(hashtextextended(uuid::text || '#' || @inc::text, 0)) FROM {Table("cluster")}",
+            ("inc", member.Inc)).ConfigureAwait(false);
+        return isFree is [false] ? true : null;
+    }
+
+    public override Task TakenOverAsync() => Task.CompletedTask;
+
+    protected override async Task<bool> HasTablesAsync() => await Db.CountAsync(
+        "SELECT count(*) FROM pg_tables WHERE schemaname=@schema AND tablename IN ('schema_version', 'cluster', 'member', 'shard', 'journal')",
+        ("schema", Store.Schema)).ConfigureAwait(false) == 5;
+
+    protected override object NewId() => Guid.NewGuid();
+}

@@ -1,0 +1,49 @@
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+using Akka.Coordination;
+
+namespace ActorCluster.Leases;
+
+/// <summary>On SQLite, the holder of leases locks a file beside the database, which it cannot lose while it runs.</summary>
+internal sealed class SqliteLeaseTable(StoreAddress store) : LeaseTable(store)
+{
+    protected override string ServerValue => "@server";
+
+    protected override bool HasLateStatements => false;
+
+    private string Folder => SqliteMembershipTable.FolderOf(Store);
+
+    protected override Task<bool> IsProvidedAsync(StoreLine line) => Task.FromResult(false);
+
+    protected override Task<LivenessLock> TakeLockAsync(long incarnationId)
+    {
+        Directory.CreateDirectory(Folder);
+        var file = Open(incarnationId);
+        var taken = new LivenessLock(0);
+        taken.Released.Register(file.Dispose);
+        if (!IsFree(incarnationId)) return Task.FromResult(taken);
+        taken.Dispose();
+        throw new IOException($"{Folder} is on a file system that keeps no locks. Put the database on a local disk.");
+    }
+
+    protected override string? CrashCondition(long incarnationId) => IsFree(incarnationId) ? "" : null;
+
+    protected override TimeSpan LockGracePeriod(LeaseSettings lease) => TimeSpan.Zero;
+
+    private bool IsFree(long incarnationId)
+    {
+        try
+        {
+            Open(incarnationId).Dispose();
+            return true;
+        }
+        catch (Exception held) when (held is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
+    private FileStream Open(long incarnationId) => new(
+        Path.Combine(Folder, $"{incarnationId:x16}.leases"),
+        FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0, FileOptions.DeleteOnClose);
+}

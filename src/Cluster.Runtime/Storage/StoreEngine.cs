@@ -1,0 +1,53 @@
+using System.Data.Common;
+using Microsoft.Data.Sqlite;
+
+namespace ActorCluster.Storage;
+
+/// <summary>
+/// How a kind of database is connected to, read and migrated. It has no state; <see cref="StoreAddress.Engine"/> selects it.
+/// </summary>
+internal abstract class StoreEngine
+{
+    public abstract SqlDialect Sql { get; }
+
+    /// <summary>Whether only one transaction writes at a time, so that rows become visible in the order of their numbers.</summary>
+    public abstract bool HasOneWriter { get; }
+
+    /// <summary>The file that holds the database; null for a server.</summary>
+    public abstract string? FileOf(StoreAddress store);
+
+    /// <inheritdoc cref="StoreAddress.OpenAsync" />
+    public abstract Task<StoreSession> OpenAsync(StoreAddress store, SessionKind kind, SqliteOpenMode mode);
+
+    /// <summary>How many statements of one <see cref="StoreReader"/> run at a time.</summary>
+    /// <param name="connectionsMax">The reader's share of a connection pool; null for all of it.</param>
+    public abstract int ReadersMax(int? connectionsMax);
+
+    /// <summary>Runs a query on a pooled connection.</summary>
+    public abstract Task<T> ReadAsync<T>(StoreAddress store, StoreStatement statement, Func<DbDataReader, Task<T>> read);
+
+    /// <summary>Identifies a database. It is the same for all nodes, whichever address they reach it by.</summary>
+    public abstract Task<string> IdentityAsync(StoreSession db, StoreAddress store);
+
+    /// <summary>A value that changes when a standby is promoted; empty if the database does not tell.</summary>
+    public abstract Task<string> TimelineAsync(StoreSession db);
+
+    /// <summary>Runs a node's first work on a session for migrations, after checking or creating the database.</summary>
+    public abstract Task<T> PrepareAsync<T>(StoreAddress store, Func<StoreSession, Task<T>> prepare);
+
+    /// <summary>In a transaction, waits until no other node migrates the database and no restore runs. It locks no table.</summary>
+    public abstract Task LockSchemaAsync(StoreSession db);
+
+    /// <summary>Applies migrations, after creating the schema if the database needs one.</summary>
+    public abstract Task MigrateAsync(StoreSession db, StoreAddress store, Func<Task> apply);
+
+    protected static async Task<T> ExecuteAsync<T>(DbCommand command, StoreStatement statement, Func<DbDataReader, Task<T>> read)
+    {
+        await using (command)
+        {
+            statement.Fill(command);
+            await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
+            return await read(reader).ConfigureAwait(false);
+        }
+    }
+}
