@@ -25,7 +25,7 @@ internal static class History
     public static async Task WriteAsync(StoreAddress store, int messages, Func<int, string> member, Func<int, SaidEvent> message)
     {
         const int MessagesInARow = 10;
-        using IStoreWriter writer = store.IsPostgres ? new PostgresWriter(store) : new SqliteWriter(store);
+        using var writer = IStoreWriter.For(store);
         var (rows, now) = (new RoomRows(store), DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         await ToAllAsync(room => Work(room, [Entry(1, new CreatedEvent(member(room)))], [rows.Member(IdOf(room), new MemberChange(member(room), 1))])).ConfigureAwait(false);
         for (var seq = 2; seq - 2 < messages / Rooms; seq += MessagesInARow)

@@ -35,7 +35,7 @@ internal static class JournalPositions
     /// <exception cref="NpgsqlException">The server is a standby, which does not know the primary's writers.</exception>
     public static async Task<List<string>> WritersAsync(StoreAddress store, StoreReader reader)
     {
-        if (!store.IsPostgres) return [];
+        if (store.Engine.HasOneWriter) return [];
         var statement = new StoreStatement(
             """
             SELECT pg_is_in_recovery(), ARRAY(

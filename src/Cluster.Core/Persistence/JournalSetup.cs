@@ -3,8 +3,6 @@ using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Hosting;
 using Akka.Persistence.Sql.Config;
-using LinqToDB;
-using LinqToDB.DataProvider.PostgreSQL;
 
 namespace ActorCluster.Persistence;
 
@@ -44,8 +42,7 @@ internal static class JournalSetup
 
     private static Config Plugins(StoreAddress store)
     {
-        var schema = store.IsPostgres ? $"schema-name = \"{store.Schema.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"" : "";
-        var reads = store.IsPostgres ? "unspecified" : "read-uncommitted"; // Else SQLite would ask for the right to write.
+        var (provider, schema, reads, _) = PluginDatabase.Of(store);
         return ConfigurationFactory.ParseString(
             $$"""
             akka.persistence {
@@ -76,7 +73,7 @@ internal static class JournalSetup
                 class = "{{typeof(ClusterReadJournal.Provider).AssemblyQualifiedName}}"
                 plugin-id = "{{ClusterReadJournal.Identifier}}"
                 write-plugin = "{{Journal}}"
-                provider-name = "{{(store.IsPostgres ? ProviderName.PostgreSQL15 : ProviderName.SQLiteMS)}}"
+                provider-name = "{{provider}}"
                 read-isolation-level = {{reads}}
                 max-concurrent-queries = 4
                 default {
@@ -106,10 +103,7 @@ internal static class JournalSetup
 
     private static void AddTo(MultiDataOptionsSetup setup, StoreAddress store)
     {
-        var options = store.IsPostgres
-            ? new DataOptions().UseProvider(ProviderName.PostgreSQL15)
-                .UseConnectionFactory(PostgreSQLTools.GetDataProvider(PostgreSQLVersion.v15), _ => store.Postgres.FromPool())
-            : new DataOptions().UseConnectionString(ProviderName.SQLiteMS, store.ConnectionString).UseInterceptor(new SqliteConnections());
+        var options = PluginDatabase.Of(store).Connections();
         setup.AddDataOptions(Journal, options);
         setup.AddDataOptions(Snapshots, options);
         setup.AddDataOptions(ClusterReadJournal.Identifier, options);

@@ -12,7 +12,7 @@ internal sealed class JournalStore : Setup
     public JournalStore(StoreAddress address)
     {
         Address = address;
-        _writer = new Lazy<IStoreWriter>(() => address.IsPostgres ? new PostgresWriter(address) : new SqliteWriter(address));
+        _writer = new Lazy<IStoreWriter>(() => IStoreWriter.For(address));
     }
 
     public StoreAddress Address { get; }

@@ -6,11 +6,13 @@ namespace ActorCluster.Persistence;
 /// <summary>Writes the journal into a PostgreSQL table: all that waits by then is one statement, which is one commit.</summary>
 internal sealed class PostgresWriter : IStoreWriter
 {
+    public const int DefaultLanes = 2;
+
     private readonly StoreQueue _queue = new();
 
     /// <param name="store">Where.</param>
     /// <param name="lanes">Connections. With two, one fills the next commit while the other waits for the disk.</param>
-    public PostgresWriter(StoreAddress store, int lanes = 2)
+    public PostgresWriter(StoreAddress store, int lanes = DefaultLanes)
     {
         for (var i = 0; i < lanes; i++) _ = Task.Run(() => LoopAsync(store));
     }

@@ -29,7 +29,7 @@ internal sealed class FileStore(StoreAddress store, Func<long>? oldest = null) :
     private readonly StoreReader _reader = new(store, ReadersMax);
     private readonly StoreReader _speaking = new(store, SpeakingMax); // Who speaks does not wait for those who look at pictures.
     private readonly SemaphoreSlim _dropping = new(1);
-    private readonly Lazy<IStoreWriter> _writer = new(() => store.IsPostgres ? new PostgresWriter(store, lanes: 1) : new SqliteWriter(store));
+    private readonly Lazy<IStoreWriter> _writer = new(() => IStoreWriter.For(store, lanes: 1));
     private readonly string _files = store.Table(Files);
     private readonly string _pieces = store.Table(Pieces);
     private readonly string _journal = store.Table(JournalSchema.Journal);

@@ -49,7 +49,7 @@ public abstract class StoreWriterTests : IDisposable
     private protected StoreWriterTests(TestStore store)
     {
         Store = store;
-        Writer = store.Address.IsPostgres ? new PostgresWriter(store.Address) : new SqliteWriter(store.Address);
+        Writer = IStoreWriter.For(store.Address);
     }
 
     private protected TestStore Store { get; }

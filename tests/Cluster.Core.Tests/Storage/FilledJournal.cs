@@ -6,7 +6,7 @@ namespace ActorCluster.Tests.Storage;
 /// <summary>Writes events straight into a journal, as another node would have.</summary>
 internal sealed class FilledJournal(TestStore store) : IDisposable
 {
-    private readonly IStoreWriter _writer = store.Address.IsPostgres ? new PostgresWriter(store.Address) : new SqliteWriter(store.Address);
+    private readonly IStoreWriter _writer = IStoreWriter.For(store.Address);
     private readonly RoomRows _rows = new(store.Address);
 
     /// <summary>Each room's events as they read now.</summary>
