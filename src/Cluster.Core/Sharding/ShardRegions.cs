@@ -68,9 +68,9 @@ internal static class ShardRegions
     /// <summary>Spreads the shards of one of our regions over the cluster.</summary>
     public static PlacedShards NewPlacement(NodeState node, ShardHomes? homes = null) =>
         new(() => node.Snapshot, TimeProvider.System, homes)
-    {
-        RebalanceEvery = node.OwnsCluster ? null : Tuning.GetTimeSpan("akka.cluster.sharding.rebalance-interval"),
-    };
+        {
+            RebalanceEvery = node.OwnsCluster ? null : Tuning.GetTimeSpan("akka.cluster.sharding.rebalance-interval"),
+        };
 
     /// <exception cref="ClusterStartException">The application has started a region or a proxy of the same name.</exception>
     public static void ExpectUnused(ActorSystem system, RegionPlan plan)
