@@ -45,16 +45,16 @@ internal static class RoomWarmUp
 
         async Task LiveAsync(int messages, CancellationToken over)
         {
-            var owner = system.ActorOf(ChatRoomActor.PropsOf(room, new RoomOwnerSetup(journal, new RoomRetention(TimeSpan.Zero, 0))));
+            var owner = system.ActorOf(ChatRoomActor.PropsOf(room, new RoomOwnerSetup(journal, new EventRetention(TimeSpan.Zero, 0))));
             try
             {
                 var client = new ClientId((UInt128)Random.Shared.NextInt64());
-                await Task.WhenAll(Enumerable.Range(1, messages + 1).Select(number => owner.Ask<RoomAnswers>(Call(client, number), over))).ConfigureAwait(false);
-                await owner.Ask<RoomAnswers>(new RoomQuestion(room, 0, ""), over).ConfigureAwait(false);
+                await Task.WhenAll(Enumerable.Range(1, messages + 1).Select(number => owner.Ask<EntityAnswers>(Call(client, number), over))).ConfigureAwait(false);
+                await owner.Ask<EntityAnswers>(new RoomQuestion(room, 0, ""), over).ConfigureAwait(false);
             }
             finally
             {
-                await owner.GracefulStop(Patience, StopRoom.Instance).ConfigureAwait(false); // Else it could write after all was deleted.
+                await owner.GracefulStop(Patience, StopEntity.Instance).ConfigureAwait(false); // Else it could write after all was deleted.
             }
         }
 

@@ -29,7 +29,7 @@ internal sealed partial class ChatHost
 
     private static HostException NotHosted(PendingCall call)
     {
-        var method = call.Message is not IRoomMessage message ? "WithPresence" : ConferenceKey.Is(message.Room) ? "WithConferences" : "WithChatRooms";
+        var method = call.Message is not IEntityMessage message ? "WithPresence" : ConferenceKey.Is(message.Room) ? "WithConferences" : "WithChatRooms";
         return new HostException(HostFailure.NotHosted, $"This server does not host that. Call {method}() inside AddAkka.");
     }
 
@@ -57,7 +57,7 @@ internal sealed partial class ChatHost
 
     private void Send(PendingCall call, long nowMs)
     {
-        if (call.Message is IRoomMessage)
+        if (call.Message is IEntityMessage)
         {
             _routes.Send(call, nowMs);
             return;
@@ -69,7 +69,7 @@ internal sealed partial class ChatHost
     /// <param name="answer">Of a room.</param>
     /// <param name="from">Its node, if it came by mail.</param>
     /// <param name="nowMs">When it came.</param>
-    private void Answered(in RoomAnswer answer, MailPeer? from, long nowMs)
+    private void Answered(in EntityAnswer answer, PeerNode? from, long nowMs)
     {
         if (answer.Failure is { } failure)
         {
@@ -90,7 +90,7 @@ internal sealed partial class ChatHost
         if (command is SayCommand && reply is { Refusal: RoomRefusal.None }) meters.MessageStored();
     }
 
-    private void Failed(PendingCall call, RoomFailure failure, long nowMs)
+    private void Failed(PendingCall call, EntityFailure failure, long nowMs)
     {
         var isFirst = call.Trouble is null;
         call.Trouble = failure;
@@ -120,7 +120,7 @@ internal sealed partial class ChatHost
             var life = _life;
             _load.Tick(now);
             _routes.PauseMs = _load.PauseMs(_calls.Count);
-            _routes.Tick(life?.Rooms is not null && _node.MemberWithout(RoomMail.Capability) is null, now);
+            _routes.Tick(life?.Rooms is not null && _node.MemberWithout(EntityBatch.Capability) is null, now);
             var (again, over) = _calls.Due(now);
             foreach (var call in again) Send(call, now);
             foreach (var call in over) GiveUp(call);
@@ -155,8 +155,8 @@ internal sealed partial class ChatHost
         }
         var (kind, why) = call.Trouble is { } trouble ? (trouble.Kind, trouble.Text)
             : _life is null ? (HostFailure.Unavailable, "This node is no member yet.")
-            : WithoutHosts((call.Message as IRoomMessage)?.Room) is { } nobody ? (HostFailure.Unavailable, nobody)
-            : _node.State == HostState.StoreUnavailable ? (HostFailure.StoreUnavailable, "The database is unavailable.")
+            : WithoutHosts((call.Message as IEntityMessage)?.Room) is { } nobody ? (HostFailure.Unavailable, nobody)
+            : _node.State == HostState.StoreAway ? (HostFailure.StoreUnavailable, "The database is unavailable.")
             : (HostFailure.Timeout, $"{call.Target} did not answer.");
         var hint = StoreErrors.AdviceOn($"{why} {_node.StoreFault}");
         call.Fail(kind, $"{why.TrimEnd('.')}. {givenUp}; the call may have taken effect.{hint}");

@@ -9,9 +9,9 @@ namespace ActorCluster.Commands;
 internal sealed partial class ChatHost
 {
     /// <summary>The node that an actor takes the mail of. <paramref name="watch"/> is called for a new one.</summary>
-    internal MailPeer PeerOf(IActorRef node, Func<IActorRef, IActorRef> watch) => _post.Find(node) ?? _post.Add(watch(node));
+    internal PeerNode PeerOf(IActorRef node, Func<IActorRef, IActorRef> watch) => _post.Find(node) ?? _post.Add(watch(node));
 
-    internal void Read(RoomMail mail, MailPeer from)
+    internal void Read(EntityBatch mail, PeerNode from)
     {
         if (mail.Number == 0)
         {
@@ -27,34 +27,34 @@ internal sealed partial class ChatHost
 
     /// <param name="message">Of a room.</param>
     /// <param name="from">Its node, if it came by mail.</param>
-    internal void Heard(IWire message, MailPeer? from)
+    internal void Heard(IWire message, PeerNode? from)
     {
         switch (message)
         {
-            case RoomAnswers answers:
+            case EntityAnswers answers:
                 var now = NowMs;
                 foreach (var answer in answers.Items) Answered(answer, from, now);
                 break;
-            case RoomNews news:
+            case EntityEvents news:
                 foreach (var listener in _subscriptions.Of(news.Room)) listener.News(news.Items);
                 break;
             case RoomTyping typing:
                 foreach (var listener in _subscriptions.Of(typing.Room)) listener.Typing(typing.User);
                 break;
-            case RoomHere here when from is not null:
+            case EntityLocated here when from is not null:
                 _routes.Found(here.Room, from, NowMs);
                 break;
-            case RoomListening listening:
+            case EntitySubscribed listening:
                 Listening(listening, from, owner: null);
                 break;
-            case RoomGone gone when from is not null:
+            case SubscriptionEnded gone when from is not null:
                 _subscriptions.Gone(gone.Room, from);
                 break;
         }
     }
 
-    /// <inheritdoc cref="RoomSubscriptions.Answered" path="/summary" />
-    internal IActorRef? Listening(RoomListening listening, MailPeer? from, IActorRef? owner)
+    /// <inheritdoc cref="EntitySubscriptions.Answered" path="/summary" />
+    internal IActorRef? Listening(EntitySubscribed listening, PeerNode? from, IActorRef? owner)
     {
         _routes.Heard(listening.Room, from, NowMs);
         return _subscriptions.Answered(listening, from, owner);
@@ -72,7 +72,7 @@ internal sealed partial class ChatHost
         _subscriptions.Gone(peer);
     }
 
-    private void Read(MailPeer from, IReadOnlyList<IWire> items)
+    private void Read(PeerNode from, IReadOnlyList<IWire> items)
     {
         foreach (var item in items)
         {
@@ -82,16 +82,16 @@ internal sealed partial class ChatHost
     }
 
     /// <summary>Without a region nothing is forwarded, so the callers are to look for the shard at once.</summary>
-    private void SendBack(RoomMail mail, MailPeer from)
+    private void SendBack(EntityBatch mail, PeerNode from)
     {
-        var failure = new RoomFailure(HostFailure.Unavailable, "The room is moving.");
+        var failure = new EntityFailure(HostFailure.Unavailable, "The room is moving.");
         var numbers = mail.Items.SelectMany(item => item switch
         {
             RoomCall call => [call.Number],
-            RoomCallBundle bundle => bundle.Calls.Select(call => call.Number),
+            EntityCallBundle bundle => bundle.Calls.Select(call => call.Number),
             RoomQuestion question => [question.Number],
             _ => [],
         });
-        foreach (var number in numbers) _post.Send(from, new RoomAnswers([new RoomAnswer(number, null, null, failure)]));
+        foreach (var number in numbers) _post.Send(from, new EntityAnswers([new EntityAnswer(number, null, null, failure)]));
     }
 }

@@ -26,10 +26,10 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
     private readonly RoomSettings _settings;
     private readonly RoomJournal _journal;
     private readonly CallTable _calls;
-    private readonly RoomPost _post = new();
+    private readonly BatchSender _post = new();
     private readonly LoadLimit _load = new();
-    private readonly RoomRoutes _routes;
-    private readonly RoomSubscriptions _subscriptions;
+    private readonly ShardRoutes _routes;
+    private readonly EntitySubscriptions _subscriptions;
     private readonly PresenceHoldings _holdings = new();
     private readonly PresenceWatches _watches = new();
     private readonly CallOrder<(string User, string Room)> _hiding = new();
@@ -42,10 +42,10 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
         (_node, _settings, _journal) = (node, settings, journal);
         _calls = new CallTable(settings.CallsPerRoomMax, settings.CallsMax);
         var outbox = new CallOutbox(Tell, (home, mail) => home.Actor.Tell(mail, _post.Self));
-        _routes = new RoomRoutes(outbox, static room => ConferenceKey.Is(room) ? null : ChatRoomRegion.ShardOf(room));
-        _subscriptions = new RoomSubscriptions(_routes, settings.PassivateAfter);
+        _routes = new ShardRoutes(outbox, static room => ConferenceKey.Is(room) ? null : ChatRoomRegion.ShardOf(room));
+        _subscriptions = new EntitySubscriptions(_routes, settings.PassivateAfter);
         _routes.Ahead = room => _subscriptions.TakeDue(room, NowMs);
-        Owners = new RoomOwnerSetup(journal, new RoomRetention(settings.JournalAge, settings.JournalRows))
+        Owners = new RoomOwnerSetup(journal, new EventRetention(settings.JournalAge, settings.JournalRows))
         {
             Notice = Notice,
             Post = _post,
@@ -109,17 +109,17 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
         return Call(new PendingCall<RoomStanding>(number, room, new RoomQuestion(room, number, user, withState)) { GiveUpAtMs = GiveUpAtMs() });
     }
 
-    public void Follow(string room, IRoomListener listener) => _subscriptions.Follow(room, listener, NowMs);
+    public void Follow(string room, IEntityListener listener) => _subscriptions.Follow(room, listener, NowMs);
 
     /// <summary>Sends a room something that is not answered; it may get lost.</summary>
-    public void Tell(IRoomMessage message)
+    public void Tell(IEntityMessage message)
     {
         if (_life is { } life) life.Region(message.Room)?.Tell(message, life.Actor);
     }
 
-    public void Unfollow(string room, IRoomListener listener)
+    public void Unfollow(string room, IEntityListener listener)
     {
-        if (_subscriptions.Unfollow(room, listener, NowMs) is { } owner && _life is { } life) owner.Tell(new RoomListen(room, Stop: true), life.Actor);
+        if (_subscriptions.Unfollow(room, listener, NowMs) is { } owner && _life is { } life) owner.Tell(new EntitySubscribe(room, Stop: true), life.Actor);
     }
 
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => ReadAsync(() => _journal.ReadAsync(room, after, limit));
@@ -298,7 +298,7 @@ internal sealed partial class ChatHost : IChatHost, IAsyncDisposable
         /// <summary>The region of a node that leaves ends before the node does.</summary>
         public required Task RoomsEnded { get; init; }
 
-        public IActorRef? For(PendingCall call) => call.Message is IRoomMessage message ? Region(message.Room) : Presence;
+        public IActorRef? For(PendingCall call) => call.Message is IEntityMessage message ? Region(message.Room) : Presence;
 
         public IActorRef? Region(string room) => ConferenceKey.Is(room) ? Conferences : Rooms;
     }

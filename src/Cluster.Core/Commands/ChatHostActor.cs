@@ -12,16 +12,16 @@ internal sealed class ChatHostActor(ChatHost host) : UntypedActor
     {
         switch (message)
         {
-            case RoomMail mail:
+            case EntityBatch mail:
                 host.Read(mail, host.PeerOf(Sender, Context.Watch));
                 break;
-            case RoomHere here:
+            case EntityLocated here:
                 host.Heard(here, host.PeerOf(Sender, Context.Watch));
                 break;
-            case RoomAnswers or RoomNews or RoomTyping:
+            case EntityAnswers or EntityEvents or RoomTyping:
                 host.Heard((IWire)message, from: null);
                 break;
-            case RoomListening listening:
+            case EntitySubscribed listening:
                 if (host.Listening(listening, from: null, Sender) is { } former) Context.Unwatch(former);
                 Context.Watch(Sender);
                 break;

@@ -69,7 +69,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
             case Chosen chosen:
                 Take(chosen);
                 return;
-            case RoomListen listen:
+            case EntitySubscribe listen:
                 foreach (var user in listen.Attending.Concat(listen.Watching)) _attendance.Heard(user, Now);
                 foreach (var user in listen.Attending) _attendance.Connected(user, _conference.JoinedSeq(user));
                 break;

@@ -21,8 +21,8 @@ internal static class ConferenceRegion
             system,
             plan,
             room => RoomOwnerSetup.PropsOf(() => new ConferenceActor(room, owners, media)),
-            HashCodeMessageExtractor.Create(Shards, message => (message as IRoomMessage)?.Room),
+            HashCodeMessageExtractor.Create(Shards, message => (message as IEntityMessage)?.Room),
             settings.PassivateAfter,
-            StopRoom.Instance,
+            StopEntity.Instance,
             placement);
 }

@@ -17,7 +17,7 @@ namespace ActorCluster.Conferences;
 /// <param name="node">The node's state.</param>
 /// <param name="rooms">What all kinds of rooms share.</param>
 /// <param name="tell">Sends a room a message that is not answered.</param>
-internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Action<IRoomMessage> tell)
+internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Action<IEntityMessage> tell)
     : RoomKindFeature(node, rooms, ConferenceRegion.TypeName)
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("placement", 1, store => PlacementSchema.Statements(store))];

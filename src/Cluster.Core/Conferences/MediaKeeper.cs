@@ -24,7 +24,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly IMediaServer _server;
     private readonly IMediaRooms _places;
-    private readonly Action<IRoomMessage> _tell;
+    private readonly Action<IEntityMessage> _tell;
     private readonly long _life;
     private readonly Func<DateTimeOffset?> _emptyBy;
     private readonly ILogger _log;
@@ -41,7 +41,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
     /// <param name="life">Of this node.</param>
     /// <param name="emptyBy">When this node should carry none any more; null: it does not drain.</param>
     /// <param name="log">For the operator.</param>
-    public MediaKeeper(IMediaServer server, IMediaRooms places, IRoomHost host, Action<IRoomMessage> tell, long life, Func<DateTimeOffset?> emptyBy, ILogger log)
+    public MediaKeeper(IMediaServer server, IMediaRooms places, IRoomHost host, Action<IEntityMessage> tell, long life, Func<DateTimeOffset?> emptyBy, ILogger log)
     {
         (_server, _places, _tell, _life, _emptyBy, _log, _calls) = (server, places, tell, life, emptyBy, log, new RoomCalls(host));
         _reporting = Task.Run(ReportAsync);

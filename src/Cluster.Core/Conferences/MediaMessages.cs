@@ -59,7 +59,7 @@ internal sealed record MediaReply(string? Sdp = null) : IWire, IDeadLetterSuppre
 /// <param name="Room">Key of the conference.</param>
 /// <param name="Life">Of the node that has the room.</param>
 /// <param name="IsLost">It is gone already.</param>
-internal sealed record MediaLeaves(string Room, long Life, bool IsLost) : IRoomMessage
+internal sealed record MediaLeaves(string Room, long Life, bool IsLost) : IEntityMessage
 {
     /// <summary>The node that an operator wants; empty: the policy chooses.</summary>
     public string To { get; init; } = "";

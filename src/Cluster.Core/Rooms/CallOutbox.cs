@@ -7,17 +7,17 @@ namespace ActorCluster.Rooms;
 /// <remarks><see cref="CallTable"/> bounds it.</remarks>
 /// <param name="toRegion">Takes what goes through this node's shard regions.</param>
 /// <param name="toNode">Takes what goes straight to another node.</param>
-internal sealed class CallOutbox(Action<IRoomMessage> toRegion, Action<MailPeer, RoomMail> toNode) : Gatherer
+internal sealed class CallOutbox(Action<IEntityMessage> toRegion, Action<PeerNode, EntityBatch> toNode) : Batcher
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<MailPeer, List<IWire>> _mail = [];
-    private Dictionary<(string Room, MailPeer? Home), List<IRoomMessage>> _waiting = [];
-    private Dictionary<(string Room, MailPeer? Home), List<IRoomMessage>> _leaving = [];
+    private readonly Dictionary<PeerNode, List<IWire>> _mail = [];
+    private Dictionary<(string Room, PeerNode? Home), List<IEntityMessage>> _waiting = [];
+    private Dictionary<(string Room, PeerNode? Home), List<IEntityMessage>> _leaving = [];
 
     /// <summary>Questions go this way too, or they would overtake the call before them.</summary>
     /// <param name="call">What is sent.</param>
     /// <param name="home">The room's node; null to let the region find it.</param>
-    public void Add(IRoomMessage call, MailPeer? home = null)
+    public void Add(IEntityMessage call, PeerNode? home = null)
     {
         lock (_lock) (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, (call.Room, home), out _) ??= []).Add(call);
         Gathered();
@@ -35,11 +35,11 @@ internal sealed class CallOutbox(Action<IRoomMessage> toRegion, Action<MailPeer,
             }
         }
         foreach (var (home, items) in _mail)
-            foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf)) toNode(home, new RoomMail(0, some));
+            foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf)) toNode(home, new EntityBatch(0, some));
         _leaving.Clear();
         _mail.Clear();
     }
 
-    private static List<IRoomMessage> Bundled(List<IRoomMessage> calls) =>
-        [.. FrameBudget.Split<RoomCall>([.. calls.Cast<RoomCall>()], FrameBudget.SizeOf, RoomCallBundle.CallsMax).Select(some => new RoomCallBundle(some))];
+    private static List<IEntityMessage> Bundled(List<IEntityMessage> calls) =>
+        [.. FrameBudget.Split<RoomCall>([.. calls.Cast<RoomCall>()], FrameBudget.SizeOf, EntityCallBundle.CallsMax).Select(some => new EntityCallBundle(some))];
 }

@@ -37,7 +37,7 @@ internal sealed class CallSpans
         Activity.Current = before;
     }
 
-    public void End(IActorRef asker, in RoomAnswer answer)
+    public void End(IActorRef asker, in EntityAnswer answer)
     {
         if (!_open.Remove((asker, answer.Number), out var span)) return;
         if (answer.Failure is { } failure) span.Fail($"{failure.Kind}");

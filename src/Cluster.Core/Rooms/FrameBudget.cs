@@ -20,15 +20,15 @@ internal static class FrameBudget
     public static int SizeOf(RoomItem item) => SizeOf(item.Event.User.Length + item.Event.TextLength);
 
     /// <summary>An answer with a room's state, whose size is not known here, travels alone.</summary>
-    public static int SizeOf(RoomAnswer answer) => answer.Standing?.State is null ? SizeOf(answer.Failure?.Text.Length ?? 0) : Bytes;
+    public static int SizeOf(EntityAnswer answer) => answer.Standing?.State is null ? SizeOf(answer.Failure?.Text.Length ?? 0) : Bytes;
 
-    /// <summary>An item of a <see cref="RoomMail"/>.</summary>
+    /// <summary>An item of a <see cref="EntityBatch"/>.</summary>
     public static int SizeOf(IWire item) => item switch
     {
         RoomCall call => SizeOf(call),
-        RoomCallBundle bundle => bundle.Calls.Sum(SizeOf),
-        RoomAnswers answers => answers.Items.Sum(SizeOf),
-        RoomNews news => SizeOf(news.Room.Length) + news.Items.Sum(SizeOf),
+        EntityCallBundle bundle => bundle.Calls.Sum(SizeOf),
+        EntityAnswers answers => answers.Items.Sum(SizeOf),
+        EntityEvents news => SizeOf(news.Room.Length) + news.Items.Sum(SizeOf),
         _ => SizeOf(4 * ChatNames.CharactersMax), // The key of a room and a user's name.
     };
 

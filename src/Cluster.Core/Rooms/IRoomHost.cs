@@ -37,10 +37,10 @@ internal interface IRoomHost
     Task<RoomStanding> StandingAsync(string room, string user, bool withState = false);
 
     /// <summary>Asks to be told of what commits from now on. A relay repeats it every 2 s, since a room forgets who is silent.</summary>
-    void Follow(string room, IRoomListener listener);
+    void Follow(string room, IEntityListener listener);
 
     /// <summary>The listener wants to be told no more.</summary>
-    void Unfollow(string room, IRoomListener listener);
+    void Unfollow(string room, IEntityListener listener);
 
     /// <summary>Committed items after a sequence, in order, without a gap; null: the database is unavailable.</summary>
     /// <exception cref="InvalidDataException">An item was written by a newer release; the message says so, and the fix.</exception>

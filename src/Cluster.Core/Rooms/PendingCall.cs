@@ -25,7 +25,7 @@ internal abstract class PendingCall(long number, string target, object message)
     public required long GiveUpAtMs { get; init; }
 
     /// <summary>What the last try met with.</summary>
-    public RoomFailure? Trouble { get; set; }
+    public EntityFailure? Trouble { get; set; }
 
     /// <summary>A timestamp of <see cref="Stopwatch" />.</summary>
     public long Began { get; } = Stopwatch.GetTimestamp();
@@ -34,9 +34,9 @@ internal abstract class PendingCall(long number, string target, object message)
     public long SentAtMs { get; private set; }
 
     /// <summary>The node to which it was last sent by mail.</summary>
-    public MailPeer? Via { get; set; }
+    public PeerNode? Via { get; set; }
 
-    /// <summary>It waits in <see cref="RoomRoutes"/>, and is not repeated meanwhile.</summary>
+    /// <summary>It waits in <see cref="ShardRoutes"/>, and is not repeated meanwhile.</summary>
     public bool IsHeld { get; set; }
 
     /// <summary>It counts towards <see cref="LoadLimit"/>.</summary>

@@ -16,8 +16,8 @@ internal abstract partial class RoomActor
     {
         if (_changes.Count >= ChangesMax)
         {
-            var busy = new RoomFailure(HostFailure.Busy, $"{Called} has {ChangesMax} changes of messages to make. Repeat it later.");
-            Answer(asker, new RoomAnswer(change.Number, null, null, busy));
+            var busy = new EntityFailure(HostFailure.Busy, $"{Called} has {ChangesMax} changes of messages to make. Repeat it later.");
+            Answer(asker, new EntityAnswer(change.Number, null, null, busy));
             return;
         }
         _changes.Enqueue((change, asker));
@@ -38,7 +38,7 @@ internal abstract partial class RoomActor
         if (!_changes.TryDequeue(out var next)) return; // They have been refused.
         if (found.Cause is { } cause)
         {
-            Answer(next.Asker, new RoomAnswer(next.Call.Number, null, null, FailureOf(cause)));
+            Answer(next.Asker, new EntityAnswer(next.Call.Number, null, null, FailureOf(cause)));
         }
         else
         {
@@ -62,9 +62,9 @@ internal abstract partial class RoomActor
             : stored with { Beside = [rewrite] };
     }
 
-    private void RefuseChanges(RoomFailure why)
+    private void RefuseChanges(EntityFailure why)
     {
-        while (_changes.TryDequeue(out var next)) Answer(next.Asker, new RoomAnswer(next.Call.Number, null, null, why));
+        while (_changes.TryDequeue(out var next)) Answer(next.Asker, new EntityAnswer(next.Call.Number, null, null, why));
     }
 
     /// <param name="Row">The message's; null for none.</param>

@@ -16,7 +16,7 @@ internal abstract partial class RoomActor
     private void AwaitRecovery(object message)
     {
         if (_waiting!.Count < PendingMax) _waiting.Add((message, Sender)); // The rest is sent again.
-        var isUrgent = message is RoomCall or RoomCallBundle or RoomQuestion;
+        var isUrgent = message is RoomCall or EntityCallBundle or RoomQuestion;
         if (_load is not null && (_isUrgent || !isUrgent)) return;
         _isUrgent = isUrgent;
         _journal.Loader.Add(_load ??= new RoomLoad(_id, Self), isUrgent);
@@ -66,7 +66,7 @@ internal abstract partial class RoomActor
         catch (Exception cause) when (cause is InvalidDataException or InvalidProtocolBufferException)
         {
             // It keeps running to report that: a room that stopped here would restart with each call.
-            _leaving = new RoomFailure(HostFailure.Faulted, $"{Called} cannot be read at event {seq}: {cause.Message}");
+            _leaving = new EntityFailure(HostFailure.Faulted, $"{Called} cannot be read at event {seq}: {cause.Message}");
             Context.GetLogger().Error("{0}", _leaving.Text);
             return false;
         }

@@ -111,7 +111,7 @@ internal abstract partial class RoomActor
         }
 
         // Messages are kept as bytes, so it was a name or a title. Those who shared its commit are only asked to come again.
-        foreach (var pending in _pending.Where(o => o.WritesText)) Answer(pending.Asker, new RoomAnswer(pending.Answer.Number, null, null, FailureOf(cause)));
+        foreach (var pending in _pending.Where(o => o.WritesText)) Answer(pending.Asker, new EntityAnswer(pending.Answer.Number, null, null, FailureOf(cause)));
         Leave(Moved);
     }
 

@@ -21,13 +21,13 @@ internal abstract partial class RoomActor : UntypedActor
     private readonly int _since;
     private readonly RoomMemory _memory;
     private readonly Queue<PendingReply> _pending = new();
-    private readonly RoomOutbox _outbox;
+    private readonly EntityOutbox _outbox;
     private readonly ConversationNotices? _conversation;
     private List<PendingReply> _unsure = [];
     private List<PendingReply> _comparing = [];
     private CallSpans? _spans;
     private int _members;
-    private RoomFailure? _leaving;
+    private EntityFailure? _leaving;
     private bool _isStopping;
     private bool _isSettling;
 
@@ -37,7 +37,7 @@ internal abstract partial class RoomActor : UntypedActor
     protected RoomActor(string room, RoomOwnerSetup setup, IRoomRules rules)
     {
         (_room, _id, _setup, _journal, _since) = (room, RoomJournal.IdOf(room), setup, setup.Journal, setup.Journal.Losses);
-        _outbox = new RoomOutbox(room, Context, setup.Post, setup.Time);
+        _outbox = new EntityOutbox(room, Context, setup.Post, setup.Time);
         _memory = new RoomMemory(rules);
         _conversation = ConversationNotices.Of(room, setup, _store);
     }
@@ -53,13 +53,13 @@ internal abstract partial class RoomActor : UntypedActor
     {
         switch (message)
         {
-            case RoomLocate locate:
-                if (_setup.Post.Self is { } node) Sender.Tell(new RoomHere(locate.Room), node);
+            case LocateEntity locate:
+                if (_setup.Post.Self is { } node) Sender.Tell(new EntityLocated(locate.Room), node);
                 return;
             case RoomLoad load:
                 Recover(load);
                 break;
-            case not StopRoom when _waiting is not null:
+            case not StopEntity when _waiting is not null:
                 AwaitRecovery(message);
                 return;
             default:
@@ -79,7 +79,7 @@ internal abstract partial class RoomActor : UntypedActor
     /// <summary>Called once the room is recovered, or has failed to.</summary>
     protected virtual void OnCommand(object message, IActorRef sender)
     {
-        if (message is IRoomMessage && _leaving is null && IsOutdated) Restart();
+        if (message is IEntityMessage && _leaving is null && IsOutdated) Restart();
         switch (message)
         {
             case RoomCall { Command: ChangeCommand or SayCommand { Files.Count: > 0 } } change when _leaving is null:
@@ -91,7 +91,7 @@ internal abstract partial class RoomActor : UntypedActor
             case Written:
                 Committed();
                 break;
-            case RoomCallBundle bundle:
+            case EntityCallBundle bundle:
                 foreach (var call in bundle.Calls) OnCommand(call, sender);
                 break;
             case Found found:
@@ -101,25 +101,25 @@ internal abstract partial class RoomActor : UntypedActor
                 _outbox.Broadcast(typing);
                 break;
             case RoomQuestion question when Hindrance is { } why:
-                Answer(sender, new RoomAnswer(question.Number, null, null, why));
+                Answer(sender, new EntityAnswer(question.Number, null, null, why));
                 break;
             case RoomQuestion question:
                 var standing = _memory.Standing(question.User, question.WithState);
-                AnswerOnceSure(new PendingReply(_memory.Head, sender, new RoomAnswer(question.Number, null, standing)));
+                AnswerOnceSure(new PendingReply(_memory.Head, sender, new EntityAnswer(question.Number, null, standing)));
                 break;
-            case RoomListen { Stop: true }:
+            case EntitySubscribe { Stop: true }:
                 _outbox.Unsubscribe(sender);
                 break;
             case Terminated gone: // Each push to a node that is no more would try to connect to it.
                 _outbox.Unsubscribe(gone.ActorRef);
                 break;
-            case RoomListen when _leaving is null:
-                _outbox.Subscribe(sender, new RoomListening(_room, _committed, _members));
+            case EntitySubscribe when _leaving is null:
+                _outbox.Subscribe(sender, new EntitySubscribed(_room, _committed, _members));
                 break;
             case Highest highest:
                 Compare(highest);
                 break;
-            case StopRoom:
+            case StopEntity:
                 _isSettling |= _leaving is null && !IsOutdated && _waiting is null;
                 _leaving ??= Moved;
                 _isStopping = true;
@@ -128,10 +128,10 @@ internal abstract partial class RoomActor : UntypedActor
         }
     }
 
-    private static RoomFailure FailureOf(Exception ofStore)
+    private static EntityFailure FailureOf(Exception ofStore)
     {
         var failure = HostException.OfStore(ofStore);
-        return new RoomFailure(failure.Kind, failure.Message);
+        return new EntityFailure(failure.Kind, failure.Message);
     }
 
     /// <summary>Lets the room do something of its own accord.</summary>
@@ -144,14 +144,14 @@ internal abstract partial class RoomActor : UntypedActor
     }
 
     /// <summary>Why nothing is taken in now. A write that fails would end the room: while the store is away it begins none, and serves as soon as the store is back.</summary>
-    private RoomFailure? Hindrance =>
+    private EntityFailure? Hindrance =>
         _leaving is not null ? _leaving
-        : _journal.IsAway() ? new RoomFailure(HostFailure.StoreUnavailable, "The database is unavailable.")
+        : _journal.IsAway() ? new EntityFailure(HostFailure.StoreUnavailable, "The database is unavailable.")
         : _pending.Count + _unsure.Count + _comparing.Count >= PendingMax
-            ? new RoomFailure(HostFailure.Busy, $"{Called} has {PendingMax} unanswered calls. Repeat it later.")
+            ? new EntityFailure(HostFailure.Busy, $"{Called} has {PendingMax} unanswered calls. Repeat it later.")
         : null;
 
-    private RoomFailure Moved => new(HostFailure.Unavailable, $"{Called} is moving.");
+    private EntityFailure Moved => new(HostFailure.Unavailable, $"{Called} is moving.");
 
     /// <param name="call">What is asked.</param>
     /// <param name="asker">Who waits for the answer.</param>
@@ -162,13 +162,13 @@ internal abstract partial class RoomActor : UntypedActor
         if (_leaving is null && IsOutdated) Restart();
         if (Hindrance is { } refusal)
         {
-            Answer(asker, new RoomAnswer(call.Number, null, null, refusal));
+            Answer(asker, new EntityAnswer(call.Number, null, null, refusal));
             return;
         }
         var now = NowUnixMs;
         var turn = _memory.Take(call.Command, call.Id, call.After, now);
         _conversation?.Decided(call.Command, _memory.Head);
-        var pending = new PendingReply(_memory.Head, asker, new RoomAnswer(call.Number, turn.Reply, null, turn.Failure));
+        var pending = new PendingReply(_memory.Head, asker, new EntityAnswer(call.Number, turn.Reply, null, turn.Failure));
         if (turn.Stored is { } stored)
         {
             _pending.Enqueue(pending with { WritesText = stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent or BlockedEvent });
@@ -211,7 +211,7 @@ internal abstract partial class RoomActor : UntypedActor
         else if (read.Seq < read.Snapshot)
         {
             // The next life would read the same snapshot: to say so ends the matter, to begin anew would never.
-            Leave(new RoomFailure(
+            Leave(new EntityFailure(
                 HostFailure.Faulted, $"{Called} has a snapshot of event {read.Snapshot}, but its journal ends at {read.Seq}: the database has lost events."));
             Context.GetLogger().Error("{0}", _leaving!.Text);
             return;
@@ -231,18 +231,18 @@ internal abstract partial class RoomActor : UntypedActor
     }
 
     /// <summary>A caller gives up a call that is out of order if the one before it has its answer, so that must still be true when it is said.</summary>
-    private RoomAnswer Current(PendingReply pending) => pending.Early is { } call && !_memory.IsEarly(call.Id, call.After)
-        ? pending.Answer with { Failure = new RoomFailure(HostFailure.Unavailable, $"{Called} got the command before the one that it follows.") }
+    private EntityAnswer Current(PendingReply pending) => pending.Early is { } call && !_memory.IsEarly(call.Id, call.After)
+        ? pending.Answer with { Failure = new EntityFailure(HostFailure.Unavailable, $"{Called} got the command before the one that it follows.") }
         : pending.Answer;
 
     private void Restart() => Leave(Moved);
 
     /// <summary>Tells everybody who waits why there is no answer, after the shard: what they repeat at once must find the next life of this room.</summary>
-    private void Leave(RoomFailure why)
+    private void Leave(EntityFailure why)
     {
         _leaving = why;
-        Context.Parent.Tell(new Passivate(StopRoom.Instance));
-        Self.Tell(StopRoom.Instance); // Behind what waits, which is told to come again.
+        Context.Parent.Tell(new Passivate(StopEntity.Instance));
+        Self.Tell(StopEntity.Instance); // Behind what waits, which is told to come again.
         Refuse([.. _pending, .. _comparing, .. _unsure], why);
         _pending.Clear();
     }
@@ -256,22 +256,22 @@ internal abstract partial class RoomActor : UntypedActor
         Context.Stop(Self);
     }
 
-    private void Refuse(PendingReply[] replies, RoomFailure why)
+    private void Refuse(PendingReply[] replies, EntityFailure why)
     {
-        foreach (var pending in replies) Answer(pending.Asker, new RoomAnswer(pending.Answer.Number, null, null, why));
+        foreach (var pending in replies) Answer(pending.Asker, new EntityAnswer(pending.Answer.Number, null, null, why));
         RefuseChanges(why);
         _comparing.Clear();
         _unsure.Clear();
     }
 
-    private void Answer(IActorRef asker, RoomAnswer answer)
+    private void Answer(IActorRef asker, EntityAnswer answer)
     {
         _outbox.Answer(asker, answer);
         _spans?.End(asker, answer);
     }
 
     /// <summary>An answer that waits for event <paramref name="Seq"/> to be written.</summary>
-    private readonly record struct PendingReply(long Seq, IActorRef Asker, RoomAnswer Answer, bool WritesText = false, RoomCall? Early = null);
+    private readonly record struct PendingReply(long Seq, IActorRef Asker, EntityAnswer Answer, bool WritesText = false, RoomCall? Early = null);
 
     /// <summary>The journal's newest event, and this room's when the question was put.</summary>
     private sealed record Highest(long Committed, long Snapshot, long Seq, Exception? Cause) : INoSerializationVerificationNeeded, IDeadLetterSuppression;

@@ -30,7 +30,7 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
     {
         while (true)
         {
-            using var reader = new RoomReader();
+            using var reader = new RelayReader();
             var relay = _relays.Value.Follow(room, reader);
             try
             {

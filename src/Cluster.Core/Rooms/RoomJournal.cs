@@ -145,7 +145,7 @@ internal sealed class RoomJournal : IDisposable
     /// <param name="retention">What is kept.</param>
     /// <param name="now">By the clock of people.</param>
     /// <exception cref="DbException">The store does not answer.</exception>
-    public async Task<long> RetiredAsync(string room, long snapshot, RoomRetention retention, DateTimeOffset now)
+    public async Task<long> RetiredAsync(string room, long snapshot, EventRetention retention, DateTimeOffset now)
     {
         // Nearly always the oldest one is to stay, and the others need no look.
         var retired = await RetiredAsync(room, snapshot, retention, now, 1).ConfigureAwait(false);
@@ -154,7 +154,7 @@ internal sealed class RoomJournal : IDisposable
 
     public void Dispose() => Files.Dispose();
 
-    private Task<long> RetiredAsync(string room, long snapshot, RoomRetention retention, DateTimeOffset now, int limit) => _reader.RunAsync(
+    private Task<long> RetiredAsync(string room, long snapshot, EventRetention retention, DateTimeOffset now, int limit) => _reader.RunAsync(
         new StoreStatement(_ages, ("id", IdOf(room)), ("upTo", snapshot), ("limit", limit)),
         async reader =>
         {

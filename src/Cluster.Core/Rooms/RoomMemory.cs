@@ -7,7 +7,7 @@ namespace ActorCluster.Rooms;
 /// <param name="Reply">The answer, null where there is a failure.</param>
 /// <param name="Failure">Why there is none.</param>
 /// <param name="IsSure">The answer stays true whatever another owner of the room may have written meanwhile.</param>
-internal readonly record struct RoomTurn(StoredEvent? Stored, RoomReply? Reply, RoomFailure? Failure = null, bool IsSure = false)
+internal readonly record struct RoomTurn(StoredEvent? Stored, RoomReply? Reply, EntityFailure? Failure = null, bool IsSure = false)
 {
     /// <summary>All events of a decision that has several, in order; otherwise null.</summary>
     public IReadOnlyList<StoredEvent>? Several { get; init; }
@@ -50,7 +50,7 @@ internal sealed class RoomMemory(IRoomRules rules)
         switch (_window.Find(id, out var executed))
         {
             case CommandKnowledge.Repeat when after != IRoomHost.Unordered && !IsRetry(command, executed):
-                return new RoomTurn(null, null, new RoomFailure(HostFailure.IdUsed, WhyUsed(command, executed)), IsSure: true);
+                return new RoomTurn(null, null, new EntityFailure(HostFailure.IdUsed, WhyUsed(command, executed)), IsSure: true);
             case CommandKnowledge.Repeat:
                 // Whether he is still a member must be sure: it opens the room's stream to him.
                 return command is JoinCommand or CreateCommand
@@ -63,7 +63,7 @@ internal sealed class RoomMemory(IRoomRules rules)
                 break;
         }
         if (IsEarly(id, after))
-            return new RoomTurn(null, null, new RoomFailure(HostFailure.OutOfOrder, $"The room has not handled command {after}, which comes before {id.Sequence}. Repeat both in order."));
+            return new RoomTurn(null, null, new EntityFailure(HostFailure.OutOfOrder, $"The room has not handled command {after}, which comes before {id.Sequence}. Repeat both in order."));
         var decision = command is FilteredCommand ? RoomRefusal.Filtered : _room.Decide(command, nowUnixMs);
         if (decision.Event is not { } happened)
         {
@@ -168,5 +168,5 @@ internal sealed class RoomMemory(IRoomRules rules)
         return changes;
     }
 
-    private static RoomTurn TooOld(CommandId id) => new(null, null, new RoomFailure(HostFailure.TooOld, $"Whether command {id.Sequence} was executed is forgotten; it never will be now."));
+    private static RoomTurn TooOld(CommandId id) => new(null, null, new EntityFailure(HostFailure.TooOld, $"Whether command {id.Sequence} was executed is forgotten; it never will be now."));
 }

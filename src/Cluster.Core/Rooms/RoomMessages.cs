@@ -7,7 +7,7 @@ using Akka.Event;
 namespace ActorCluster.Rooms;
 
 /// <summary>Goes to a room; the region routes by its name alone. Each is sent again until it is answered, so a lost one is no news.</summary>
-internal interface IRoomMessage : IWire, IDeadLetterSuppression
+internal interface IEntityMessage : IWire, IDeadLetterSuppression
 {
     string Room { get; }
 }
@@ -18,14 +18,14 @@ internal interface IRoomMessage : IWire, IDeadLetterSuppression
 /// <param name="Command">What is asked.</param>
 /// <param name="Id">Makes a repeat harmless.</param>
 /// <param name="After">As in <see cref="IRoomHost.ExecuteAsync"/>.</param>
-internal sealed record RoomCall(string Room, long Number, RoomCommand Command, CommandId Id, long After) : IRoomMessage
+internal sealed record RoomCall(string Room, long Number, RoomCommand Command, CommandId Id, long After) : IEntityMessage
 {
     /// <summary>Id of the caller's span; empty where it is not traced.</summary>
     public string Trace { get; init; } = "";
 }
 
 /// <summary>Calls to one room, in their order. A node that does not know it drops it; each is repeated by itself then.</summary>
-internal sealed record RoomCallBundle(IReadOnlyList<RoomCall> Calls) : IRoomMessage
+internal sealed record EntityCallBundle(IReadOnlyList<RoomCall> Calls) : IEntityMessage
 {
     public const int CallsMax = 64;
 
@@ -33,10 +33,10 @@ internal sealed record RoomCallBundle(IReadOnlyList<RoomCall> Calls) : IRoomMess
 }
 
 /// <summary>Asks whether a user is a member, and what they may know of the room's state.</summary>
-internal sealed record RoomQuestion(string Room, long Number, string User, bool WithState = false) : IRoomMessage;
+internal sealed record RoomQuestion(string Room, long Number, string User, bool WithState = false) : IEntityMessage;
 
 /// <summary>The sender wants to be told what commits from now on, or no more.</summary>
-internal sealed record RoomListen(string Room, bool Stop = false) : IRoomMessage
+internal sealed record EntitySubscribe(string Room, bool Stop = false) : IEntityMessage
 {
     /// <summary>Users of a conference whose connections the sender holds.</summary>
     public IReadOnlyCollection<string> Attending { get; init; } = [];
@@ -46,26 +46,26 @@ internal sealed record RoomListen(string Room, bool Stop = false) : IRoomMessage
 }
 
 /// <summary>A member writes something; told to those who follow the room, and forgotten.</summary>
-internal sealed record RoomTyping(string Room, string User) : IRoomMessage;
+internal sealed record RoomTyping(string Room, string User) : IEntityMessage;
 
 /// <summary>The answer to it, of committed state.</summary>
-internal sealed record RoomListening(string Room, long Head, int Members) : IWire, IDeadLetterSuppression;
+internal sealed record EntitySubscribed(string Room, long Head, int Members) : IWire, IDeadLetterSuppression;
 
 /// <summary>Answers to one node, gathered.</summary>
-internal sealed record RoomAnswers(IReadOnlyList<RoomAnswer> Items) : IWire, IDeadLetterSuppression;
+internal sealed record EntityAnswers(IReadOnlyList<EntityAnswer> Items) : IWire, IDeadLetterSuppression;
 
 /// <summary>One answer; exactly one of the last three is there.</summary>
 /// <param name="Number">Of the call or question.</param>
 /// <param name="Reply">To a call.</param>
 /// <param name="Standing">To a question.</param>
 /// <param name="Failure">Why there is none of them.</param>
-internal readonly record struct RoomAnswer(long Number, RoomReply? Reply, RoomStanding? Standing = null, RoomFailure? Failure = null);
+internal readonly record struct EntityAnswer(long Number, RoomReply? Reply, RoomStanding? Standing = null, EntityFailure? Failure = null);
 
 /// <summary>Why a room did not answer.</summary>
-internal sealed record RoomFailure(HostFailure Kind, string Text);
+internal sealed record EntityFailure(HostFailure Kind, string Text);
 
 /// <summary>Committed events of a room without a gap, at least one.</summary>
-internal sealed record RoomNews(string Room, IReadOnlyList<RoomItem> Items) : IWire, IDeadLetterSuppression
+internal sealed record EntityEvents(string Room, IReadOnlyList<RoomItem> Items) : IWire, IDeadLetterSuppression
 {
     /// <summary>Kept from the mail to the first node, for the others.</summary>
     public Wire.RoomNews? Encoded { get; set; }
@@ -113,7 +113,7 @@ internal sealed record RoomSnapshot(
 }
 
 /// <summary>Ends a room once all that it writes is written. Never a poison pill: that overtakes what waits.</summary>
-internal sealed class StopRoom : INoSerializationVerificationNeeded, IDeadLetterSuppression
+internal sealed class StopEntity : INoSerializationVerificationNeeded, IDeadLetterSuppression
 {
-    public static readonly StopRoom Instance = new();
+    public static readonly StopEntity Instance = new();
 }

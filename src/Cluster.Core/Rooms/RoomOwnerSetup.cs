@@ -5,7 +5,7 @@ namespace ActorCluster.Rooms;
 /// <summary>What the actors of all rooms on a node share.</summary>
 /// <param name="Journal">Has their events.</param>
 /// <param name="Retention">How long their history is kept.</param>
-internal sealed record RoomOwnerSetup(RoomJournal Journal, RoomRetention Retention)
+internal sealed record RoomOwnerSetup(RoomJournal Journal, EventRetention Retention)
 {
     /// <summary>For people and for time-outs.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
@@ -14,7 +14,7 @@ internal sealed record RoomOwnerSetup(RoomJournal Journal, RoomRetention Retenti
     public Action<string> Notice { get; init; } = static _ => { };
 
     /// <summary>Carries answers and notifications to other nodes.</summary>
-    public RoomPost Post { get; init; } = new();
+    public BatchSender Post { get; init; } = new();
 
     /// <summary>Akka's own ways compile an expression for each actor, or look for its constructor.</summary>
     public static Props PropsOf<T>(Func<T> create)

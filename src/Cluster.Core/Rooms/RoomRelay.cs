@@ -4,7 +4,7 @@ namespace ActorCluster.Rooms;
 
 /// <summary>One room as this node follows it.</summary>
 /// <remarks>Thread-safe.</remarks>
-internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomListener
+internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IEntityListener
 {
     private const int FillItems = 1000;
     private const int RenewTicks = 8;
@@ -13,9 +13,9 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
     private static readonly TimeSpan RetryAfterMax = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
-    private readonly RoomStream _stream = new();
-    private readonly List<FollowerGroup> _groups = [];
-    private volatile FollowerGroup[] _groupsCopy = [];
+    private readonly RoomWindow _stream = new();
+    private readonly List<SubscriberGroup> _groups = [];
+    private volatile SubscriberGroup[] _groupsCopy = [];
     private volatile RoomFrame? _frame;
     private volatile bool _isAnswered;
     private volatile bool _isDead;
@@ -59,7 +59,7 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
     public bool Add(IRoomFollower follower)
     {
         bool isFirst;
-        FollowerGroup group;
+        SubscriberGroup group;
         lock (_lock)
         {
             if (_isDead) return false;
@@ -117,7 +117,7 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
         }
     }
 
-    /// <inheritdoc cref="RoomStream.HasNoneFrom" />
+    /// <inheritdoc cref="RoomWindow.HasNoneFrom" />
     public bool HasNoneFrom(long seq, Predicate<RoomItem> fits)
     {
         lock (_lock) return _stream.HasNoneFrom(seq, fits);
@@ -140,13 +140,13 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
         }
     }
 
-    /// <inheritdoc cref="RoomStream.TryPage" />
+    /// <inheritdoc cref="RoomWindow.TryPage" />
     public bool TryPage(long after, List<RoomItem> into, int max, long head)
     {
         lock (_lock) return _stream.TryPage(after, into, max, head);
     }
 
-    /// <inheritdoc cref="RoomStream.Preceded" />
+    /// <inheritdoc cref="RoomWindow.Preceded" />
     public void Preceded(IReadOnlyList<RoomItem> items)
     {
         lock (_lock)
@@ -159,7 +159,7 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
     /// <inheritdoc cref="RoomRelayDriver.ReadAsync" />
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(long after, int limit) => driver.ReadAsync(Name, after, limit);
 
-    void IRoomListener.Following(long head, int members)
+    void IEntityListener.Following(long head, int members)
     {
         _isAnswered = true;
         lock (_lock)
@@ -172,7 +172,7 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
         TellAll();
     }
 
-    void IRoomListener.News(IReadOnlyList<RoomItem> items)
+    void IEntityListener.News(IReadOnlyList<RoomItem> items)
     {
         lock (_lock)
         {
@@ -187,13 +187,13 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
         _ = TellAndRestAsync();
     }
 
-    void IRoomListener.Typing(string user)
+    void IEntityListener.Typing(string user)
     {
         foreach (var group in _groupsCopy) group.Typing(user);
     }
 
     /// <summary>A message that committed just before its owner died must not wait for the next one.</summary>
-    void IRoomListener.OwnerGone() => Subscribe();
+    void IEntityListener.OwnerGone() => Subscribe();
 
     private string[] UsersOf(bool onlyWatching) => ConferenceKey.Is(Name)
         ? [.. _groupsCopy.SelectMany(group => group.Followers).Where(follower => follower.OnlyWatches == onlyWatching)
@@ -241,9 +241,9 @@ internal sealed class RoomRelay(string name, RoomRelayDriver driver) : IRoomList
         foreach (var group in _groupsCopy) group.Schedule();
     }
 
-    private FollowerGroup AddGroup()
+    private SubscriberGroup AddGroup()
     {
-        var group = new FollowerGroup(this);
+        var group = new SubscriberGroup(this);
         _groups.Add(group);
         _groupsCopy = [.. _groups];
         return group;

@@ -68,9 +68,9 @@ internal sealed class RoomRelayDriver : IDisposable
         }
     }
 
-    /// <inheritdoc cref="RoomRewind.FindAsync" path="/summary" />
+    /// <inheritdoc cref="StreamRewind.FindAsync" path="/summary" />
     /// <exception cref="HostException">The store does not answer.</exception>
-    public Task<long> SharedAsync(string room, long after, long at, RoomStanding standing) => RoomRewind.FindAsync(after, at, standing, async seq =>
+    public Task<long> SharedAsync(string room, long after, long at, RoomStanding standing) => StreamRewind.FindAsync(after, at, standing, async seq =>
     {
         var page = await PageAsync(room, seq - 1, 1, seq).ConfigureAwait(false)
             ?? throw new HostException(HostFailure.StoreUnavailable, "The database is unavailable.");

@@ -6,30 +6,30 @@ namespace ActorCluster.Rooms;
 /// <summary>What crosses links, and is never stored.</summary>
 internal static partial class RoomWire
 {
-    private static Wire.RoomMail ToWire(RoomMail mail)
+    private static Wire.RoomMail ToWire(EntityBatch mail)
     {
         var wire = new Wire.RoomMail { Number = mail.Number, Items = { Capacity = mail.Items.Count } };
         foreach (var item in mail.Items)
         {
             wire.Items.Add(item switch
             {
-                RoomNews news => new Wire.RoomMail.Types.Item { News = news.Encoded ??= ToWire(news) },
-                RoomAnswers answers => new() { Answers = ToWire(answers) },
+                EntityEvents news => new Wire.RoomMail.Types.Item { News = news.Encoded ??= ToWire(news) },
+                EntityAnswers answers => new() { Answers = ToWire(answers) },
                 RoomCall call => new() { Call = ToWire(call) },
-                RoomCallBundle calls => new() { Calls = ToWire(calls) },
+                EntityCallBundle calls => new() { Calls = ToWire(calls) },
                 RoomQuestion question => new() { Question = ToWire(question) },
-                RoomListen listen => new() { Listen = ToWire(listen) },
-                RoomListening listening => new() { Listening = ToWire(listening) },
+                EntitySubscribe listen => new() { Listen = ToWire(listen) },
+                EntitySubscribed listening => new() { Listening = ToWire(listening) },
                 RoomTyping typing => new() { Typing = ToWire(typing) },
-                RoomLocate locate => new() { Locate = locate.Room },
-                _ => new() { Gone = ((RoomGone)item).Room },
+                LocateEntity locate => new() { Locate = locate.Room },
+                _ => new() { Gone = ((SubscriptionEnded)item).Room },
             });
         }
         return wire;
     }
 
     /// <summary>An item of a newer release is left out, as it would be if it came alone.</summary>
-    private static RoomMail From(Wire.RoomMail wire)
+    private static EntityBatch From(Wire.RoomMail wire)
     {
         var items = new List<IWire>(wire.Items.Count);
         foreach (var item in wire.Items)
@@ -43,7 +43,7 @@ internal static partial class RoomWire
                 // A call is repeated, and a gap in a room's events is read from the journal, which names the cause.
             }
         }
-        return new RoomMail(wire.Number, items);
+        return new EntityBatch(wire.Number, items);
     }
 
     private static IWire? From(Wire.RoomMail.Types.Item item) => item switch
@@ -56,45 +56,45 @@ internal static partial class RoomWire
         { Listen: { } listen } => From(listen),
         { Listening: { } listening } => From(listening),
         { Typing: { } typing } => From(typing),
-        { HasGone: true } => new RoomGone(item.Gone),
-        { HasLocate: true } => new RoomLocate(item.Locate),
+        { HasGone: true } => new SubscriptionEnded(item.Gone),
+        { HasLocate: true } => new LocateEntity(item.Locate),
         _ => null,
     };
 
-    private static Wire.RoomCallBundle ToWire(RoomCallBundle bundle) => new() { Calls = { bundle.Calls.Select(ToWire) } };
+    private static Wire.RoomCallBundle ToWire(EntityCallBundle bundle) => new() { Calls = { bundle.Calls.Select(ToWire) } };
 
-    private static RoomCallBundle From(Wire.RoomCallBundle wire) => new([.. wire.Calls.Select(From)]);
+    private static EntityCallBundle From(Wire.RoomCallBundle wire) => new([.. wire.Calls.Select(From)]);
 
     private static Wire.RoomQuestion ToWire(RoomQuestion question) =>
         new() { Room = question.Room, Number = question.Number, User = question.User, WithState = question.WithState };
 
     private static RoomQuestion From(Wire.RoomQuestion wire) => new(wire.Room, wire.Number, wire.User, wire.WithState);
 
-    private static Wire.RoomListen ToWire(RoomListen listen) =>
+    private static Wire.RoomListen ToWire(EntitySubscribe listen) =>
         new() { Room = listen.Room, Stop = listen.Stop, Attending = { listen.Attending }, Watching = { listen.Watching } };
 
-    private static RoomListen From(Wire.RoomListen wire) => new(wire.Room, wire.Stop) { Attending = wire.Attending, Watching = wire.Watching };
+    private static EntitySubscribe From(Wire.RoomListen wire) => new(wire.Room, wire.Stop) { Attending = wire.Attending, Watching = wire.Watching };
 
     private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Room, User = typing.User };
 
     private static RoomTyping From(Wire.RoomTyping wire) => new(wire.Room, wire.User);
 
-    private static Wire.RoomListening ToWire(RoomListening listening) => new() { Room = listening.Room, Head = listening.Head, Members = listening.Members };
+    private static Wire.RoomListening ToWire(EntitySubscribed listening) => new() { Room = listening.Room, Head = listening.Head, Members = listening.Members };
 
-    private static RoomListening From(Wire.RoomListening wire) => new(wire.Room, wire.Head, wire.Members);
+    private static EntitySubscribed From(Wire.RoomListening wire) => new(wire.Room, wire.Head, wire.Members);
 
-    private static Wire.RoomAnswers ToWire(RoomAnswers answers)
+    private static Wire.RoomAnswers ToWire(EntityAnswers answers)
     {
         var wire = new Wire.RoomAnswers { Items = { Capacity = answers.Items.Count } };
         for (var i = 0; i < answers.Items.Count; i++) wire.Items.Add(ToWire(answers.Items[i]));
         return wire;
     }
 
-    private static RoomAnswers From(Wire.RoomAnswers wire)
+    private static EntityAnswers From(Wire.RoomAnswers wire)
     {
-        var items = new RoomAnswer[wire.Items.Count];
+        var items = new EntityAnswer[wire.Items.Count];
         for (var i = 0; i < items.Length; i++) items[i] = From(wire.Items[i]);
-        return new RoomAnswers(items);
+        return new EntityAnswers(items);
     }
 
     private static Wire.RoomCall ToWire(RoomCall call)
@@ -124,7 +124,7 @@ internal static partial class RoomWire
         return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
     }
 
-    private static Wire.RoomAnswers.Types.Item ToWire(RoomAnswer answer) => answer switch
+    private static Wire.RoomAnswers.Types.Item ToWire(EntityAnswer answer) => answer switch
     {
         { Reply: { } reply } => ToWire(answer.Number, reply),
         { Standing: { } standing } => ToWire(answer.Number, standing),
@@ -161,10 +161,10 @@ internal static partial class RoomWire
         return wire;
     }
 
-    private static RoomAnswer From(Wire.RoomAnswers.Types.Item wire) =>
-        wire.Failure > 0 ? new RoomAnswer(wire.Number, null, null, new RoomFailure((HostFailure)(wire.Failure - 1), wire.Text))
-        : wire.IsStanding ? new RoomAnswer(wire.Number, null, StandingFrom(wire))
-        : new RoomAnswer(wire.Number, ReplyFrom(wire));
+    private static EntityAnswer From(Wire.RoomAnswers.Types.Item wire) =>
+        wire.Failure > 0 ? new EntityAnswer(wire.Number, null, null, new EntityFailure((HostFailure)(wire.Failure - 1), wire.Text))
+        : wire.IsStanding ? new EntityAnswer(wire.Number, null, StandingFrom(wire))
+        : new EntityAnswer(wire.Number, ReplyFrom(wire));
 
     private static RoomStanding StandingFrom(Wire.RoomAnswers.Types.Item wire) =>
         new(wire.Seq, wire.Head, wire.Members, StateFrom(wire.State, wire.HasConference ? wire.Conference : null))
@@ -183,7 +183,7 @@ internal static partial class RoomWire
         Remark = (ReplyRemark)wire.Remark,
     };
 
-    private static Wire.RoomNews ToWire(RoomNews news)
+    private static Wire.RoomNews ToWire(EntityEvents news)
     {
         var wire = new Wire.RoomNews { Room = news.Room, First = news.Items[0].Seq, Items = { Capacity = news.Items.Count } };
         foreach (var item in news.Items)
@@ -191,10 +191,10 @@ internal static partial class RoomWire
         return wire;
     }
 
-    private static RoomNews From(Wire.RoomNews wire)
+    private static EntityEvents From(Wire.RoomNews wire)
     {
         var items = new RoomItem[wire.Items.Count];
         for (var i = 0; i < items.Length; i++) items[i] = From(wire.Items[i].Manifest, wire.Items[i].Event).ToItem(wire.First + i);
-        return new RoomNews(wire.Room, items);
+        return new EntityEvents(wire.Room, items);
     }
 }

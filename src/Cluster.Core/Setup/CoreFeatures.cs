@@ -71,7 +71,7 @@ internal static class CoreFeatures
 
         roomJournal.IsAway = () => state.Membership?.StoreFault is not null || diagnostics.IsUnfenced;
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
-        state.Capabilities.UnionWith([ConferenceWire.Guests, RoomMail.Capability, FeedFeature.Capability]);
+        state.Capabilities.UnionWith([ConferenceWire.Guests, EntityBatch.Capability, FeedFeature.Capability]);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
             .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(system, regions.SelectMany(region => region.WireTypes)));
     }

@@ -33,7 +33,7 @@ public sealed class FeedReaderTests
         Assert.Equal((5, 5), await DeletableAsync());
 
         async Task<(long, long)> DeletableAsync() => (
-            await journal.RetiredAsync("old", 5, new RoomRetention(TimeSpan.FromDays(2), 0), DateTimeOffset.UtcNow),
+            await journal.RetiredAsync("old", 5, new EventRetention(TimeSpan.FromDays(2), 0), DateTimeOffset.UtcNow),
             (await expiry.RangeAsync("room/old", DateTime.UtcNow.Ticks)).LastExpired);
     }
 

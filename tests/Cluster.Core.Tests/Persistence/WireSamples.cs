@@ -109,22 +109,22 @@ internal static class WireSamples
             Messages = 31,
         },
         .. s_commands.Select(command => new RoomCall("raku", 32, command, s_id, -1) { Trace = "trace" }),
-        new RoomCallBundle([.. s_commands.Take(2).Select(command => new RoomCall("raku", 33, command, s_id, 34))]),
+        new EntityCallBundle([.. s_commands.Take(2).Select(command => new RoomCall("raku", 33, command, s_id, 34))]),
         .. ((string[])[RoomKey.Private("id"), RoomKey.Direct("bob", "ann"), ConferenceKey.Of("board")]).Select(room => new RoomQuestion(room, 35, "ann", true)),
-        new RoomListen("raku", true) { Attending = ["ann"] },
+        new EntitySubscribe("raku", true) { Attending = ["ann"] },
         new RoomTyping("raku", "ann"),
-        new RoomListening("raku", 36, 37),
-        new RoomAnswers(
+        new EntitySubscribed("raku", 36, 37),
+        new EntityAnswers(
         [
             .. Each<RoomRefusal>(
                 "None NotInRoom RoomExists TextTooLong RoomFull Waiting Locked Ended Removed NotHost NobodyThere LastHost MediaNotAllowed " +
                 "NotInvited NotAllowed Closed LastOwner NoSuchMessage TooManyReactions NoSuchFile")
-                .Select(refusal => new RoomAnswer(38, new RoomReply(refusal, 39, 40) { Head = 41, Since = 42 })),
-            new RoomAnswer(43, null, new RoomStanding(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
+                .Select(refusal => new EntityAnswer(38, new RoomReply(refusal, 39, 40) { Head = 41, Since = 42 })),
+            new EntityAnswer(43, null, new RoomStanding(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
             .. Each<HostFailure>("Busy Unavailable StoreUnavailable Timeout OutOfOrder TooOld Faulted NotHosted IdUsed")
-                .Select(kind => new RoomAnswer(48, null, null, new RoomFailure(kind, "why"))),
+                .Select(kind => new EntityAnswer(48, null, null, new EntityFailure(kind, "why"))),
         ]),
-        new RoomNews("raku", [.. s_events.Select((happened, i) => new RoomItem(49 + i, happened, 50) { MembersAfter = 51 })]),
+        new EntityEvents("raku", [.. s_events.Select((happened, i) => new RoomItem(49 + i, happened, 50) { MembersAfter = 51 })]),
         new PresenceAnnouncement("b1", new UniqueAddress(Address.Parse("akka.tcp://collab@127.0.0.1:4100"), 52), 53, ["ann"]),
         new PresenceQuestion("b2", 54, ["ann"]),
         new PresenceWord("b3", 55, "ann", Availability.Busy, "text"),
@@ -191,7 +191,7 @@ internal static class WireSamples
     [
         .. Of54aa57a,
         .. s_laterEvents.Select(happened => new StoredEvent(happened, 84, s_id, 85)),
-        new RoomNews("raku", [.. s_laterEvents.Select((happened, i) => new RoomItem(86 + i, happened, 87))]),
+        new EntityEvents("raku", [.. s_laterEvents.Select((happened, i) => new RoomItem(86 + i, happened, 87))]),
         .. s_laterCommands.Select(command => new RoomCall("raku", 88, command, s_id, 89)),
         new RoomSnapshot("ann", [], [], s_laterState),
         new RoomSnapshot(
@@ -201,28 +201,28 @@ internal static class WireSamples
         {
             Charter = new RoomCharter(true, false, [], ["kim"]) { InvitedBy = ["ann"], FormerGuests = ["lee"], LastOwner = "max", Blockers = ["bob"] },
         },
-        new RoomAnswers(
+        new EntityAnswers(
         [
-            .. Each<RoomRefusal>("Filtered Blocked LinkRevoked").Select(refusal => new RoomAnswer(96, new RoomReply(refusal, 97, 98))),
+            .. Each<RoomRefusal>("Filtered Blocked LinkRevoked").Select(refusal => new EntityAnswer(96, new RoomReply(refusal, 97, 98))),
             .. Each<ReplyRemark>("AlreadyIn HostAway")
-                .Select(remark => new RoomAnswer(99, new RoomReply(RoomRefusal.None, 110, 111) { ReadsFrom = 112, Remark = remark })),
-            new RoomAnswer(113, null, new RoomStanding(114, 115, 116, new PinnedMessages([117])) { HeadAt = 118, ReadsAfterEnd = true }),
+                .Select(remark => new EntityAnswer(99, new RoomReply(RoomRefusal.None, 110, 111) { ReadsFrom = 112, Remark = remark })),
+            new EntityAnswer(113, null, new RoomStanding(114, 115, 116, new PinnedMessages([117])) { HeadAt = 118, ReadsAfterEnd = true }),
         ]),
-        new RoomMail(119,
+        new EntityBatch(119,
         [
             new RoomCall("raku", 120, s_laterCommands[0], s_id, 121),
-            new RoomCallBundle([new RoomCall("raku", 122, s_laterCommands[1], s_id, 123)]),
+            new EntityCallBundle([new RoomCall("raku", 122, s_laterCommands[1], s_id, 123)]),
             new RoomQuestion("raku", 124, "ann", true),
-            new RoomListen("raku", true),
-            new RoomAnswers([new RoomAnswer(125, new RoomReply(RoomRefusal.None, 126, 127))]),
-            new RoomNews("raku", [new RoomItem(128, s_laterEvents[0], 129)]),
-            new RoomListening("raku", 130, 131),
+            new EntitySubscribe("raku", true),
+            new EntityAnswers([new EntityAnswer(125, new RoomReply(RoomRefusal.None, 126, 127))]),
+            new EntityEvents("raku", [new RoomItem(128, s_laterEvents[0], 129)]),
+            new EntitySubscribed("raku", 130, 131),
             new RoomTyping("raku", "ann"),
-            new RoomGone("gone"),
-            new RoomLocate("sought"),
+            new SubscriptionEnded("gone"),
+            new LocateEntity("sought"),
         ]),
-        new RoomLocate("raku"),
-        new RoomHere("raku"),
+        new LocateEntity("raku"),
+        new EntityLocated("raku"),
         new MediaCall("board", "ann", 132, new MediaRequest.Subscribe([new MediaStream("bob", MediaKind.Camera)]) { Small = ["bob"] }),
     ];
 

@@ -70,7 +70,7 @@ public sealed class MovingRoomTests(ITestOutputHelper output)
     }
 
     /// <summary>Learns of each move as relays do.</summary>
-    private sealed class Follower(ChatHost host) : IRoomListener
+    private sealed class Follower(ChatHost host) : IEntityListener
     {
         private TaskCompletionSource? _next;
         private bool _isGone = true;

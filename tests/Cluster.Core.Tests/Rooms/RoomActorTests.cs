@@ -75,7 +75,7 @@ public sealed class RoomActorTests : TestKit
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
         RoomCall Say(long sequence) => new("raku", sequence, new SayCommand("ann", "hi"), new CommandId(new ClientId(7), sequence), sequence - 1);
-        room.Tell(new RoomCallBundle([Say(3), Say(2), Say(5)]), TestActor);
+        room.Tell(new EntityCallBundle([Say(3), Say(2), Say(5)]), TestActor);
 
         var failures = (await AnswersAsync(3)).OrderBy(answer => answer.Number).Select(answer => answer.Failure?.Kind);
         Assert.Equal([null, HostFailure.Unavailable, HostFailure.OutOfOrder], failures);
@@ -188,7 +188,7 @@ public sealed class RoomActorTests : TestKit
         var late = new TaskCompletionSource();
         var reads = 0;
         using var slow = new RoomJournal(asItWas.Address with { Reach = () => ++reads == 1 ? Task.CompletedTask : late.Task }); // The first wakes the room.
-        var room = Sys.ActorOf(ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(slow, new RoomRetention(TimeSpan.Zero, 0))));
+        var room = Sys.ActorOf(ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(slow, new EventRetention(TimeSpan.Zero, 0))));
         room.Tell(new RoomQuestion("raku", 0, "u1"), TestActor);
         for (var i = 1; i <= SnapshotRule.TailMax; i++) Tell(room, i, new JoinCommand($"u{i}"));
         await AnswersAsync(SnapshotRule.TailMax);
@@ -234,13 +234,13 @@ public sealed class RoomActorTests : TestKit
     public async Task Listeners_are_told_what_committed_without_a_gap_and_with_its_members()
     {
         var room = Start();
-        room.Tell(new RoomListen("raku"), TestActor);
-        Assert.Equal(new RoomListening("raku", 0, 0), await ExpectMsgAsync<RoomListening>());
+        room.Tell(new EntitySubscribe("raku"), TestActor);
+        Assert.Equal(new EntitySubscribed("raku", 0, 0), await ExpectMsgAsync<EntitySubscribed>());
         Tell(room, 1, new JoinCommand("ann"));
         Tell(room, 2, new JoinCommand("bob"));
         Tell(room, 3, new LeaveCommand("ann"));
         var items = new List<RoomItem>();
-        while (items.Count < 4) items.AddRange((await FishForMessageAsync(m => m is RoomNews)) is RoomNews news ? news.Items : []);
+        while (items.Count < 4) items.AddRange((await FishForMessageAsync(m => m is EntityEvents)) is EntityEvents news ? news.Items : []);
         Assert.Equal([(1, 1), (2, 2), (3, 1), (4, 1)], items.Select(i => (i.Seq, i.MembersAfter))); // The last makes bob the owner.
     }
 
@@ -253,11 +253,11 @@ public sealed class RoomActorTests : TestKit
         var nodes = Enumerable.Range(0, 3).Select(_ => CreateTestProbe()).ToList();
         foreach (var node in nodes)
         {
-            room.Tell(new RoomListen("raku"), node);
-            Assert.Equal(ChatRoom.MembersMax, (await node.ExpectMsgAsync<RoomListening>()).Members);
+            room.Tell(new EntitySubscribe("raku"), node);
+            Assert.Equal(ChatRoom.MembersMax, (await node.ExpectMsgAsync<EntitySubscribed>()).Members);
         }
         await AskAsync(room, ChatRoom.MembersMax + 1, new SayCommand("u7", "hi"));
-        foreach (var node in nodes) Assert.Single((await node.ExpectMsgAsync<RoomNews>()).Items);
+        foreach (var node in nodes) Assert.Single((await node.ExpectMsgAsync<EntityEvents>()).Items);
         foreach (var node in nodes) await node.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(100));
     }
 
@@ -313,20 +313,20 @@ public sealed class RoomActorTests : TestKit
 
     private IActorRef Start(string? name = null) =>
         Sys.ActorOf(
-            ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(_journal, new RoomRetention(TimeSpan.Zero, 0))),
+            ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(_journal, new EventRetention(TimeSpan.Zero, 0))),
             name is null ? null : $"{name}-{++_number}");
 
     private async Task StopAsync(IActorRef room)
     {
         await WatchAsync(room);
-        room.Tell(StopRoom.Instance);
+        room.Tell(StopEntity.Instance);
         await ExpectTerminatedAsync(room);
     }
 
     private void Tell(IActorRef room, long sequence, RoomCommand command) =>
         room.Tell(new RoomCall("raku", ++_number, command, new CommandId(new ClientId(7), sequence), IRoomHost.Unordered), TestActor);
 
-    private async Task<RoomAnswer> AskAsync(IActorRef room, long sequence, RoomCommand command)
+    private async Task<EntityAnswer> AskAsync(IActorRef room, long sequence, RoomCommand command)
     {
         Tell(room, sequence, command);
         return (await AnswersAsync(1))[0];
@@ -338,10 +338,10 @@ public sealed class RoomActorTests : TestKit
         return (await AnswersAsync(1))[0].Standing!;
     }
 
-    private async Task<List<RoomAnswer>> AnswersAsync(int count)
+    private async Task<List<EntityAnswer>> AnswersAsync(int count)
     {
-        var answers = new List<RoomAnswer>();
-        while (answers.Count < count) answers.AddRange((await ExpectMsgAsync<RoomAnswers>(TimeSpan.FromSeconds(20))).Items);
+        var answers = new List<EntityAnswer>();
+        while (answers.Count < count) answers.AddRange((await ExpectMsgAsync<EntityAnswers>(TimeSpan.FromSeconds(20))).Items);
         return answers;
     }
 }

@@ -68,13 +68,13 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
     public Task<RoomStanding> StandingAsync(string room, string user, bool withState = false) =>
         FailureOf(HasRooms) is { } failure ? Task.FromException<RoomStanding>(failure) : Task.FromResult(cluster.Room(room).StandingOf(user, withState));
 
-    public void Follow(string room, IRoomListener listener)
+    public void Follow(string room, IEntityListener listener)
     {
         if (FollowsToLose > 0) FollowsToLose--;
         else if (!cluster.IsStoreAway) cluster.Room(room).Follow(listener);
     }
 
-    public void Unfollow(string room, IRoomListener listener) => cluster.Room(room).Unfollow(listener);
+    public void Unfollow(string room, IEntityListener listener) => cluster.Room(room).Unfollow(listener);
 
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => cluster.ReadAsync(room, after, limit);
 

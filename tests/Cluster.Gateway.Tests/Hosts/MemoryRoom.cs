@@ -14,7 +14,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
     private readonly Dictionary<ClientId, CommandMemory> _clients = [];
     private readonly List<RoomItem> _journal = [];
     private readonly Queue<Action> _uncommitted = new();
-    private readonly HashSet<IRoomListener> _listeners = [];
+    private readonly HashSet<IEntityListener> _listeners = [];
     private long _decided;
     private long _cut;
     private int _members;
@@ -65,7 +65,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         lock (_lock) return new RoomStanding(_room.JoinedSeq(user), Head, _members, withState ? _room.StateFor(user) : null) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
     }
 
-    public void Follow(IRoomListener listener)
+    public void Follow(IEntityListener listener)
     {
         lock (_lock)
         {
@@ -74,7 +74,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         }
     }
 
-    public void Unfollow(IRoomListener listener)
+    public void Unfollow(IEntityListener listener)
     {
         lock (_lock) _listeners.Remove(listener);
     }
@@ -91,7 +91,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
     /// <summary>Another node owns the room now: it knows nobody who listens.</summary>
     public void Move()
     {
-        List<IRoomListener> before;
+        List<IEntityListener> before;
         lock (_lock)
         {
             before = [.. _listeners];

@@ -8,7 +8,7 @@ internal sealed class Pushes(int? seed = null)
     private readonly Random? _random = seed is { } known ? new Random(known) : null;
     private readonly List<Action> _late = [];
 
-    public void Send(IRoomListener listener, IReadOnlyList<RoomItem> items)
+    public void Send(IEntityListener listener, IReadOnlyList<RoomItem> items)
     {
         if (_random is null)
         {

@@ -37,7 +37,7 @@ public sealed class RoomRelayTests : IDisposable
         await SayAsync();
         await SayAsync();
         Room.Keep(newest: 0);
-        using var reader = new RoomReader();
+        using var reader = new RelayReader();
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         var items = reader.ReadAsync(_relays.Follow("r", reader), after: 0, limit.Token).GetAsyncEnumerator();
 
@@ -98,7 +98,7 @@ public sealed class RoomRelayTests : IDisposable
         await SayAsync();
         _host.Erased("eve");
 
-        ((IRoomListener)follower.Relay).News([new(2, new SaidEvent("eve", "secret"), 0), new(3, new SaidEvent("ada", "hi"), 0)]);
+        ((IEntityListener)follower.Relay).News([new(2, new SaidEvent("eve", "secret"), 0), new(3, new SaidEvent("ada", "hi"), 0)]);
 
         Assert.False(follower.Relay.TryRead(1, [], 10, out _));
         Assert.True(follower.Relay.TryRead(2, [], 10, out _));
@@ -112,7 +112,7 @@ public sealed class RoomRelayTests : IDisposable
         Room.IsMute = true;
         await SayAsync();
         _host.Cluster.AreReadsHeldUp = true;
-        ((IRoomListener)follower.Relay).Following(head: 2, members: 1);
+        ((IEntityListener)follower.Relay).Following(head: 2, members: 1);
 
         _host.Erased("ada");
         _host.Cluster.AreReadsHeldUp = false;
@@ -124,7 +124,7 @@ public sealed class RoomRelayTests : IDisposable
     [Fact]
     public async Task A_slow_reader_does_not_get_what_was_erased_while_it_waited()
     {
-        using var reader = new RoomReader();
+        using var reader = new RelayReader();
         var relay = _relays.Follow("r", reader);
         await SayAsync();
         await SayAsync();

@@ -1,7 +1,7 @@
 namespace ActorCluster.Rooms;
 
 /// <summary>Somebody on this node who is told what commits in a room: one for all sessions that follow it.</summary>
-internal interface IRoomListener
+internal interface IEntityListener
 {
     /// <summary>Users of a conference whom it listens for.</summary>
     IReadOnlyCollection<string> Attending => [];

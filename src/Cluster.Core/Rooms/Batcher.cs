@@ -1,7 +1,7 @@
 namespace ActorCluster.Rooms;
 
 /// <summary>Sends what has gathered while the thread pool was busy. Waits for no clock, so a single item leaves at once.</summary>
-internal abstract class Gatherer : IThreadPoolWorkItem
+internal abstract class Batcher : IThreadPoolWorkItem
 {
     private const int Idle = 0, Due = 1, Sending = 2;
 

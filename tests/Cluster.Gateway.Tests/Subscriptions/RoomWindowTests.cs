@@ -2,12 +2,12 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.ChatRooms;
 
-public class RoomStreamTests
+public class RoomWindowTests
 {
     [Fact]
     public void Nothing_is_readable_before_the_owner_has_answered()
     {
-        var stream = new RoomStream();
+        var stream = new RoomWindow();
         stream.News(Items(5, 5));
         Assert.False(stream.IsLive);
         Assert.False(stream.IsBehind);
@@ -17,7 +17,7 @@ public class RoomStreamTests
     [Fact]
     public void A_stream_begins_at_the_owners_newest_item_and_sends_those_behind_it_to_the_journal()
     {
-        var stream = new RoomStream();
+        var stream = new RoomWindow();
         stream.Following(head: 10, members: 3);
         Assert.False(stream.TryRead(9, [], 10));
         Assert.Empty(Read(stream, 10));
@@ -31,7 +31,7 @@ public class RoomStreamTests
     [InlineData(100_000, 32)]
     public void A_node_with_many_rooms_keeps_fewer_items_of_each_once_readers_have_had_their_turn(int rooms, int kept)
     {
-        var stream = new RoomStream();
+        var stream = new RoomWindow();
         stream.Following(0, 3);
         stream.News(Items(1, 1_000));
 
@@ -46,7 +46,7 @@ public class RoomStreamTests
     [Fact]
     public void A_push_with_a_gap_before_it_is_read_from_the_journal()
     {
-        var stream = new RoomStream();
+        var stream = new RoomWindow();
         stream.Following(10, 3);
         stream.News(Items(13, 14));
         Assert.True(stream.IsBehind);
@@ -61,7 +61,7 @@ public class RoomStreamTests
     [Fact]
     public void A_renewed_subscription_finds_what_was_pushed_to_nobody()
     {
-        var stream = new RoomStream();
+        var stream = new RoomWindow();
         stream.Following(10, 3);
         stream.Following(12, 3);
         Assert.True(stream.IsBehind);
@@ -72,7 +72,7 @@ public class RoomStreamTests
     [Fact]
     public void A_former_owner_that_speaks_late_changes_nothing()
     {
-        var stream = new RoomStream();
+        var stream = new RoomWindow();
         stream.Following(10, 3);
         stream.Following(9, 2);
         stream.News(Items(9, 10));
@@ -88,7 +88,7 @@ public class RoomStreamTests
     [InlineData(long.MaxValue)]
     public void A_cursor_at_or_beyond_the_end_reads_nothing(long after)
     {
-        var stream = new RoomStream();
+        var stream = new RoomWindow();
         stream.Following(5, 0);
         stream.News(Items(6, 10));
         Assert.Empty(Read(stream, after));
@@ -105,7 +105,7 @@ public class RoomStreamTests
             var random = new Random(seed + (run * 7919));
             var journal = new List<RoomItem>();
             var members = new List<int> { 0 };
-            var stream = new RoomStream();
+            var stream = new RoomWindow();
             var readers = new List<(long Start, long After)>();
             var heads = new List<(long Head, int Members)>(); // What owners have answered, and may answer again.
             var sent = new List<List<RoomItem>>(); // May arrive again, or for the first time, whenever.
@@ -187,7 +187,7 @@ public class RoomStreamTests
     [Fact]
     public void A_deletion_removes_the_content_of_an_edit_whose_message_is_older_than_the_window()
     {
-        var stream = new RoomStream();
+        var stream = new RoomWindow();
         stream.Following(head: 2_000, members: 3);
         stream.News([new(2_001, new EditedEvent("ada", 10, "secret") { Data = "1" }, 1), new(2_002, new DeletedEvent("ada", 10), 2)]);
 
@@ -206,7 +206,7 @@ public class RoomStreamTests
         return items;
     }
 
-    private static List<long> Read(RoomStream stream, long after)
+    private static List<long> Read(RoomWindow stream, long after)
     {
         var items = new List<RoomItem>();
         Assert.True(stream.TryRead(after, items, 1000));

@@ -8,7 +8,7 @@ namespace ActorCluster.Rooms;
 /// </summary>
 /// <param name="outbox">Sends.</param>
 /// <param name="shardOf">The shard of a room; null for a room whose calls always go through the region.</param>
-internal sealed class RoomRoutes(CallOutbox outbox, Func<string, string?> shardOf)
+internal sealed class ShardRoutes(CallOutbox outbox, Func<string, string?> shardOf)
 {
     private const int AskAgainMs = 50;
     private const int AskAgainMsMax = 400;
@@ -19,7 +19,7 @@ internal sealed class RoomRoutes(CallOutbox outbox, Func<string, string?> shardO
     private volatile bool _usesMail;
 
     /// <summary>Called with a room before a call that has waited for its shard leaves; the result is sent ahead of it.</summary>
-    public Func<string, IRoomMessage?> Ahead { get; set; } = static _ => null;
+    public Func<string, IEntityMessage?> Ahead { get; set; } = static _ => null;
 
     /// <summary>How long a call that went by mail waits at least until it is repeated.</summary>
     public int PauseMs { get; set; }
@@ -32,7 +32,7 @@ internal sealed class RoomRoutes(CallOutbox outbox, Func<string, string?> shardO
     /// <summary>Sends a call, or keeps it until its shard is found.</summary>
     public void Send(PendingCall call, long nowMs)
     {
-        var message = (IRoomMessage)call.Message;
+        var message = (IEntityMessage)call.Message;
         lock (_lock)
         {
             if (call.IsHeld) return;
@@ -53,7 +53,7 @@ internal sealed class RoomRoutes(CallOutbox outbox, Func<string, string?> shardO
     /// <param name="message">Is not kept.</param>
     /// <param name="nowMs">By the clock of the calls.</param>
     /// <param name="wasUnanswered">The shard is to be found anew.</param>
-    public bool TrySend(IRoomMessage message, long nowMs, bool wasUnanswered = false)
+    public bool TrySend(IEntityMessage message, long nowMs, bool wasUnanswered = false)
     {
         lock (_lock)
         {
@@ -65,8 +65,8 @@ internal sealed class RoomRoutes(CallOutbox outbox, Func<string, string?> shardO
         }
     }
 
-    /// <summary>The answer to a <see cref="RoomLocate"/>.</summary>
-    public void Found(string room, MailPeer home, long nowMs)
+    /// <summary>The answer to a <see cref="LocateEntity"/>.</summary>
+    public void Found(string room, PeerNode home, long nowMs)
     {
         lock (_lock)
         {
@@ -78,19 +78,19 @@ internal sealed class RoomRoutes(CallOutbox outbox, Func<string, string?> shardO
 
     /// <summary>A room has answered from a node; null if not by mail.</summary>
     /// <remarks>If its shard has moved, the question follows the calls that are being forwarded.</remarks>
-    public void Heard(string room, MailPeer? from, long nowMs)
+    public void Heard(string room, PeerNode? from, long nowMs)
     {
         lock (_lock)
         {
             if (ShardOf(room) is not { Home: { } former } shard || former == from) return;
             _sought.Add(shard);
             (shard.Home, shard.AskAtMs, shard.PauseMs) = (null, nowMs + (2 * AskAgainMs), AskAgainMs);
-            outbox.Add(new RoomLocate(room), former);
+            outbox.Add(new LocateEntity(room), former);
         }
     }
 
     /// <summary>A node has ended. Its shards are to be found anew, and soon, since what was asked before may have gone to it.</summary>
-    public void Forget(MailPeer node)
+    public void Forget(PeerNode node)
     {
         lock (_lock)
         {
@@ -126,7 +126,7 @@ internal sealed class RoomRoutes(CallOutbox outbox, Func<string, string?> shardO
         if (_sought.Add(shard)) (shard.AskAtMs, shard.PauseMs) = (0, AskAgainMs);
         if (nowMs < shard.AskAtMs) return;
         (shard.AskAtMs, shard.PauseMs) = (nowMs + shard.PauseMs, Math.Min(2 * shard.PauseMs, AskAgainMsMax));
-        outbox.Add(new RoomLocate(room));
+        outbox.Add(new LocateEntity(room));
     }
 
     private void Release(Shard shard, long nowMs)
@@ -141,16 +141,16 @@ internal sealed class RoomRoutes(CallOutbox outbox, Func<string, string?> shardO
         shard.Held = [];
     }
 
-    private void Dispatch(PendingCall call, MailPeer? home, long nowMs)
+    private void Dispatch(PendingCall call, PeerNode? home, long nowMs)
     {
         call.Sent(nowMs, home is null ? 0 : PauseMs); // Mail is hardly ever lost, unless its node ends, which is noticed.
         (call.Via, call.IsHeld) = (home, false);
-        outbox.Add((IRoomMessage)call.Message, home);
+        outbox.Add((IEntityMessage)call.Message, home);
     }
 
     private sealed class Shard
     {
-        public MailPeer? Home { get; set; }
+        public PeerNode? Home { get; set; }
 
         public List<PendingCall> Held { get; set; } = [];
 

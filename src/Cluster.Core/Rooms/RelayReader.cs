@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace ActorCluster.Rooms;
 
 /// <summary>One who reads a room's stream at his own pace.</summary>
-internal sealed class RoomReader : IRoomFollower, IDisposable
+internal sealed class RelayReader : IRoomFollower, IDisposable
 {
     private const int PageItems = 100;
     private static readonly TimeSpan StorePause = TimeSpan.FromMilliseconds(500);

@@ -12,14 +12,14 @@ namespace ActorCluster.Tests.Commands;
 
 /// <summary>What a node makes of rooms that answer late, wrongly or not at all; the test plays the rooms.</summary>
 [Trait(Needs.Name, Needs.Time)]
-public sealed class ChatHostTests : TestKit
+public sealed class EntityCallsTests : TestKit
 {
     private static readonly CommandId Id = new(new ClientId(7), 2);
     private readonly TestStore _store = new();
     private readonly RoomJournal _journal;
     private readonly ChatHost _host;
 
-    public ChatHostTests(ITestOutputHelper output)
+    public EntityCallsTests(ITestOutputHelper output)
         : base("akka { actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }", "test", output)
     {
         _journal = new RoomJournal(_store.Address);
@@ -33,8 +33,8 @@ public sealed class ChatHostTests : TestKit
         var reply = SayAsync();
         var lost = await ExpectMsgAsync<RoomCall>();
         Assert.Equal(lost, await ExpectMsgAsync<RoomCall>());
-        Answer(new RoomAnswer(lost.Number, new RoomReply(RoomRefusal.None, 5, 1)));
-        Answer(new RoomAnswer(lost.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new EntityAnswer(lost.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new EntityAnswer(lost.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         Assert.Equal(5, (await reply).Seq);
     }
 
@@ -46,7 +46,7 @@ public sealed class ChatHostTests : TestKit
         var call = await ExpectMsgAsync<RoomCall>();
         Answer(Failed(call, HostFailure.Unavailable));
         Assert.Equal(call, await ExpectMsgAsync<RoomCall>(TimeSpan.FromMilliseconds(200)));
-        Answer(new RoomAnswer(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new EntityAnswer(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         await reply;
     }
 
@@ -73,10 +73,10 @@ public sealed class ChatHostTests : TestKit
         var (early, late) = (await ExpectMsgAsync<RoomCall>(), await ExpectMsgAsync<RoomCall>());
         Answer(Failed(late, HostFailure.OutOfOrder));
         Answer(Failed(late, HostFailure.OutOfOrder));
-        Answer(new RoomAnswer(early.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new EntityAnswer(early.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         await first;
         Assert.Equal(late, await FishForMessageAsync(m => m is RoomCall c && c.Number == late.Number));
-        Answer(new RoomAnswer(late.Number, new RoomReply(RoomRefusal.None, 6, 1)));
+        Answer(new EntityAnswer(late.Number, new RoomReply(RoomRefusal.None, 6, 1)));
         Assert.Equal(6, (await second).Seq);
     }
 
@@ -94,7 +94,7 @@ public sealed class ChatHostTests : TestKit
         var reply = SayAsync();
         _host.Start(Sys, Region(), null);
         var call = await ExpectMsgAsync<RoomCall>();
-        Answer(new RoomAnswer(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new EntityAnswer(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         Assert.Equal(5, (await reply).Seq);
     }
 
@@ -139,11 +139,11 @@ public sealed class ChatHostTests : TestKit
         _store.Dispose();
     }
 
-    private static RoomAnswer Failed(RoomCall call, HostFailure kind) => new(call.Number, null, null, new RoomFailure(kind, "so"));
+    private static EntityAnswer Failed(RoomCall call, HostFailure kind) => new(call.Number, null, null, new EntityFailure(kind, "so"));
 
     private Task<RoomReply> SayAsync(long after = IRoomHost.Unordered) => _host.ExecuteAsync("raku", new SayCommand("ann", "hi"), Id, after);
 
-    private void Answer(RoomAnswer answer) => Sys.ActorSelection("/user/" + PresenceRegion.Holder).Tell(new RoomAnswers([answer]), TestActor);
+    private void Answer(EntityAnswer answer) => Sys.ActorSelection("/user/" + PresenceRegion.Holder).Tell(new EntityAnswers([answer]), TestActor);
 
     private IActorRef Region() => Sys.ActorOf(Props.Create<OneByOne>(TestActor));
 
@@ -152,8 +152,8 @@ public sealed class ChatHostTests : TestKit
     {
         protected override void OnReceive(object message)
         {
-            if (message is RoomLocate locate) Sender.Tell(new RoomHere(locate.Room), Sender);
-            else foreach (var one in message is RoomCallBundle bundle ? bundle.Calls : (IEnumerable<object>)[message]) rooms.Forward(one);
+            if (message is LocateEntity locate) Sender.Tell(new EntityLocated(locate.Room), Sender);
+            else foreach (var one in message is EntityCallBundle bundle ? bundle.Calls : (IEnumerable<object>)[message]) rooms.Forward(one);
         }
     }
 

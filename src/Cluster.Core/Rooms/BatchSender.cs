@@ -5,13 +5,13 @@ using Akka.Actor;
 namespace ActorCluster.Rooms;
 
 /// <summary>Gathers what the rooms of this node send, as one mail for each node. Thread-safe.</summary>
-internal sealed class RoomPost : Gatherer
+internal sealed class BatchSender : Batcher
 {
     private readonly Lock _lock = new();
-    private readonly ConcurrentDictionary<IActorRef, MailPeer> _peers = new();
-    private readonly List<(MailPeer Peer, List<IWire> Items)> _leaving = [];
-    private readonly List<MailPeer> _due = [];
-    private Action<MailPeer, IReadOnlyList<IWire>> _readOwn = static (_, _) => { };
+    private readonly ConcurrentDictionary<IActorRef, PeerNode> _peers = new();
+    private readonly List<(PeerNode Peer, List<IWire> Items)> _leaving = [];
+    private readonly List<PeerNode> _due = [];
+    private Action<PeerNode, IReadOnlyList<IWire>> _readOwn = static (_, _) => { };
     private volatile IActorRef? _self;
 
     /// <summary>Takes this node's mail; null until it serves.</summary>
@@ -19,7 +19,7 @@ internal sealed class RoomPost : Gatherer
 
     /// <param name="self">Takes the mail of other nodes.</param>
     /// <param name="readOwn">Takes what rooms send to their own node, one call at a time.</param>
-    public void Open(IActorRef self, Action<MailPeer, IReadOnlyList<IWire>> readOwn)
+    public void Open(IActorRef self, Action<PeerNode, IReadOnlyList<IWire>> readOwn)
     {
         _readOwn = readOwn;
         Add(self);
@@ -27,11 +27,11 @@ internal sealed class RoomPost : Gatherer
     }
 
     /// <summary>Null for a node that has never sent mail: it may not understand any.</summary>
-    public MailPeer? Find(IActorRef node) => _peers.GetValueOrDefault(node);
+    public PeerNode? Find(IActorRef node) => _peers.GetValueOrDefault(node);
 
-    public MailPeer Add(IActorRef node) => _peers.GetOrAdd(node, static actor => new MailPeer(actor));
+    public PeerNode Add(IActorRef node) => _peers.GetOrAdd(node, static actor => new PeerNode(actor));
 
-    public MailPeer? Remove(IActorRef node)
+    public PeerNode? Remove(IActorRef node)
     {
         if (_peers.TryRemove(node, out var peer)) peer.IsGone = true;
         return peer;
@@ -44,7 +44,7 @@ internal sealed class RoomPost : Gatherer
             if (!peer.IsSelf) Send(peer, null);
     }
 
-    public void Send(MailPeer peer, IWire? item)
+    public void Send(PeerNode peer, IWire? item)
     {
         lock (_lock)
         {
@@ -70,10 +70,10 @@ internal sealed class RoomPost : Gatherer
         _leaving.Clear();
     }
 
-    private void Deliver(MailPeer peer, List<IWire> items)
+    private void Deliver(PeerNode peer, List<IWire> items)
     {
         if (peer.IsGone) return;
         if (peer.IsSelf) _readOwn(peer, items);
-        else foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf).DefaultIfEmpty(items)) peer.Actor.Tell(new RoomMail(++peer.Sent, some), _self);
+        else foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf).DefaultIfEmpty(items)) peer.Actor.Tell(new EntityBatch(++peer.Sent, some), _self);
     }
 }

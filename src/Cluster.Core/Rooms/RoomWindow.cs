@@ -5,7 +5,7 @@ namespace ActorCluster.Rooms;
 /// <summary>A room's committed items as one node has them: a window of the newest, gapless, that sessions read by their own cursors.</summary>
 /// <remarks>Not thread-safe. Whatever arrives twice is dropped, whatever is missing is read from the journal. A former owner may speak late: what it says is
 /// committed, so true, though perhaps not the newest.</remarks>
-internal sealed class RoomStream
+internal sealed class RoomWindow
 {
     private const int WindowMax = 1024;
     private const int WindowMin = 32;

@@ -16,7 +16,7 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Commands;
 
 /// <summary>A node's side of the mail. The test plays its shard region, and a node in a second actor system.</summary>
-public sealed class RoomMailTests : TestKit, INodeView
+public sealed class EntityBatchTests : TestKit, INodeView
 {
     private const string Settings = "akka { actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }";
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(20);
@@ -28,7 +28,7 @@ public sealed class RoomMailTests : TestKit, INodeView
     private string? _older;
     private long _id;
 
-    public RoomMailTests(ITestOutputHelper output)
+    public EntityBatchTests(ITestOutputHelper output)
         : base(SetupOf(), "test", output)
     {
         _host = new ChatHost(this, new RoomSettings { AskTimeout = TimeSpan.FromMinutes(1) }, new RoomJournal(_store.Address));
@@ -47,10 +47,10 @@ public sealed class RoomMailTests : TestKit, INodeView
         _host.Start(Sys, TestActor, null);
         var rooms = Enumerable.Range(0, 100_000).Select(i => $"room{i}").Where(room => ChatRoomRegion.ShardOf(room) == "7").Take(50).ToList();
         foreach (var room in rooms) _ = SayAsync(room);
-        await ExpectMsgAsync<RoomLocate>(Soon);
-        await FromOtherAsync(new RoomHere(rooms[0]));
+        await ExpectMsgAsync<LocateEntity>(Soon);
+        await FromOtherAsync(new EntityLocated(rooms[0]));
 
-        var mails = new List<RoomMail>();
+        var mails = new List<EntityBatch>();
         while (mails.Sum(mail => mail.Items.Count) < rooms.Count) mails.Add(await ToOtherAsync());
         Assert.Equal(rooms, mails.SelectMany(mail => mail.Items).Cast<RoomCall>().Select(call => call.Room).Take(rooms.Count));
     }
@@ -60,15 +60,15 @@ public sealed class RoomMailTests : TestKit, INodeView
     {
         _host.Start(Sys, TestActor, null);
         var reply = SayAsync("raku");
-        await ExpectMsgAsync<RoomLocate>(Soon);
-        await FromOtherAsync(new RoomHere("raku"));
+        await ExpectMsgAsync<LocateEntity>(Soon);
+        await FromOtherAsync(new EntityLocated("raku"));
         await ToOtherAsync();
 
         // The room is on this node now.
-        while (await ReceiveOneAsync(Soon) is var next && next is RoomLocate or RoomCall && !reply.IsCompleted)
+        while (await ReceiveOneAsync(Soon) is var next && next is LocateEntity or RoomCall && !reply.IsCompleted)
         {
             var said = new RoomReply(RoomRefusal.None, 5, 1);
-            LastSender.Tell(next is RoomCall call ? new RoomAnswers([new(call.Number, said)]) : new RoomHere("raku"), LastSender);
+            LastSender.Tell(next is RoomCall call ? new EntityAnswers([new(call.Number, said)]) : new EntityLocated("raku"), LastSender);
             if (next is RoomCall) break;
         }
         Assert.Equal(5, (await reply.WaitAsync(Soon)).Seq);
@@ -79,14 +79,14 @@ public sealed class RoomMailTests : TestKit, INodeView
     {
         _host.Start(Sys, TestActor, null);
         var first = SayAsync("raku");
-        await FromOtherAsync(new RoomHere("raku"));
+        await FromOtherAsync(new EntityLocated("raku"));
         var call = (RoomCall)(await ToOtherAsync()).Items[0];
-        (await HostAsync()).Tell(new RoomMail(1, [new RoomAnswers([new(call.Number, new RoomReply(RoomRefusal.None, 5, 1))])]), CreateTestProbe(_far));
+        (await HostAsync()).Tell(new EntityBatch(1, [new EntityAnswers([new(call.Number, new RoomReply(RoomRefusal.None, 5, 1))])]), CreateTestProbe(_far));
         await first.WaitAsync(Soon);
 
         _ = SayAsync("raku");
-        await _other.FishForMessageAsync(message => message is RoomMail { Items: [RoomLocate] }, Soon);
-        await FromOtherAsync(new RoomHere("raku"));
+        await _other.FishForMessageAsync(message => message is EntityBatch { Items: [LocateEntity] }, Soon);
+        await FromOtherAsync(new EntityLocated("raku"));
         Assert.Equal(2, ((RoomCall)(await ToOtherAsync()).Items[0]).Id.Sequence);
     }
 
@@ -100,9 +100,9 @@ public sealed class RoomMailTests : TestKit, INodeView
         await AwaitAssertAsync(
             async () =>
             {
-                await FromOtherAsync(new RoomMail(0, [call]));
-                var mail = await _other.FishForMessageAsync<RoomMail>(mail => mail.Items.Count > 0, TimeSpan.FromSeconds(1));
-                Assert.Equal(HostFailure.Unavailable, ((RoomAnswers)mail.Items[0]).Items[0].Failure?.Kind);
+                await FromOtherAsync(new EntityBatch(0, [call]));
+                var mail = await _other.FishForMessageAsync<EntityBatch>(mail => mail.Items.Count > 0, TimeSpan.FromSeconds(1));
+                Assert.Equal(HostFailure.Unavailable, ((EntityAnswers)mail.Items[0]).Items[0].Failure?.Kind);
             },
             Soon);
     }
@@ -121,7 +121,7 @@ public sealed class RoomMailTests : TestKit, INodeView
     {
         _host.Start(Sys, TestActor, null);
         _ = SayAsync("raku");
-        await ExpectMsgAsync<RoomLocate>(Soon);
+        await ExpectMsgAsync<LocateEntity>(Soon);
         _older = "node2";
         await FishForMessageAsync(message => message is RoomCall, Soon);
     }
@@ -135,12 +135,12 @@ public sealed class RoomMailTests : TestKit, INodeView
         _host.Start(Sys, TestActor, null);
         var listener = new Listener();
         _host.Follow("raku", listener);
-        await FromOtherAsync(new RoomMail(1, [new RoomListening("raku", 4, 1)]));
-        await FromOtherAsync(new RoomMail(2, [new RoomNews("raku", [new RoomItem(5, new SaidEvent("ann", "hi"), 0)])]));
+        await FromOtherAsync(new EntityBatch(1, [new EntitySubscribed("raku", 4, 1)]));
+        await FromOtherAsync(new EntityBatch(2, [new EntityEvents("raku", [new RoomItem(5, new SaidEvent("ann", "hi"), 0)])]));
         await AwaitAssertAsync(() => Assert.Equal(["following 4", "news 5"], listener.Heard), Soon);
 
         if (what == "the node ends") _far.Stop(_other);
-        else await FromOtherAsync(what == "a mail is lost" ? new RoomMail(4, []) : new RoomMail(3, [new RoomGone("raku")]));
+        else await FromOtherAsync(what == "a mail is lost" ? new EntityBatch(4, []) : new EntityBatch(3, [new SubscriptionEnded("raku")]));
         await AwaitAssertAsync(() => Assert.Equal(["following 4", "news 5", "gone"], listener.Heard), Soon);
     }
 
@@ -148,20 +148,20 @@ public sealed class RoomMailTests : TestKit, INodeView
     public async Task A_node_confirms_its_last_mail_when_nothing_follows()
     {
         _host.Start(Sys, TestActor, null);
-        await FromOtherAsync(new RoomMail(0, [new RoomListen("raku")]));
-        await ExpectMsgAsync<RoomListen>(Soon);
-        Assert.Equal(1, (await _other.ExpectMsgAsync<RoomMail>(Soon)).Number);
-        Assert.Equal(2, (await _other.ExpectMsgAsync<RoomMail>(Soon)).Number);
+        await FromOtherAsync(new EntityBatch(0, [new EntitySubscribe("raku")]));
+        await ExpectMsgAsync<EntitySubscribe>(Soon);
+        Assert.Equal(1, (await _other.ExpectMsgAsync<EntityBatch>(Soon)).Number);
+        Assert.Equal(2, (await _other.ExpectMsgAsync<EntityBatch>(Soon)).Number);
     }
 
     [Fact]
     public void Mail_is_split_to_fit_the_frames_of_the_stock_transport()
     {
         var text = new string('語', 4_000);
-        List<IWire> items = [.. Enumerable.Range(1, 200).Select(seq => new RoomNews($"room{seq}", [new RoomItem(seq, new SaidEvent("ann", text), 0)]))];
+        List<IWire> items = [.. Enumerable.Range(1, 200).Select(seq => new EntityEvents($"room{seq}", [new RoomItem(seq, new SaidEvent("ann", text), 0)]))];
         var mails = FrameBudget.Split(items, FrameBudget.SizeOf).ToList();
         Assert.Equal(items, mails.SelectMany(some => some));
-        Assert.All(mails, some => Assert.InRange(RoomWire.Stored(new RoomMail(1, some)).Bytes.Length, 1, FrameBudget.Bytes));
+        Assert.All(mails, some => Assert.InRange(RoomWire.Stored(new EntityBatch(1, some)).Bytes.Length, 1, FrameBudget.Bytes));
     }
 
     [Fact]
@@ -170,14 +170,14 @@ public sealed class RoomMailTests : TestKit, INodeView
         var call = new RoomCall("raku", 1, new SayCommand("ann", "hi"), new CommandId(new ClientId(2), 3), 2);
         IWire[] items =
         [
-            call, new RoomCallBundle([call]), new RoomQuestion("raku", 4, "ann", true), new RoomListen("raku", Stop: true), new RoomLocate("raku"),
+            call, new EntityCallBundle([call]), new RoomQuestion("raku", 4, "ann", true), new EntitySubscribe("raku", Stop: true), new LocateEntity("raku"),
             new RoomTyping("raku", "ann"),
-            new RoomAnswers([new(1, new RoomReply(RoomRefusal.None, 5, 6))]), new RoomListening("raku", 7, 8),
-            new RoomNews("raku", [new RoomItem(9, new SaidEvent("ann", "hi"), 10)]),
+            new EntityAnswers([new(1, new RoomReply(RoomRefusal.None, 5, 6))]), new EntitySubscribed("raku", 7, 8),
+            new EntityEvents("raku", [new RoomItem(9, new SaidEvent("ann", "hi"), 10)]),
         ];
-        var (_, manifest, bytes) = RoomWire.Stored(new RoomMail(11, [.. items, new RoomGone("raku")]));
-        var read = (RoomMail)RoomWire.Types.Single(type => type.Manifests.Contains(manifest)).Read(manifest, bytes);
-        Assert.Equal((11, new RoomGone("raku")), (read.Number, read.Items[^1]));
+        var (_, manifest, bytes) = RoomWire.Stored(new EntityBatch(11, [.. items, new SubscriptionEnded("raku")]));
+        var read = (EntityBatch)RoomWire.Types.Single(type => type.Manifests.Contains(manifest)).Read(manifest, bytes);
+        Assert.Equal((11, new SubscriptionEnded("raku")), (read.Number, read.Items[^1]));
         Assert.Equal(items.Select(item => RoomWire.Stored(item).Bytes), read.Items.SkipLast(1).Select(item => RoomWire.Stored(item).Bytes));
     }
 
@@ -199,9 +199,9 @@ public sealed class RoomMailTests : TestKit, INodeView
 
     private async Task FromOtherAsync(object message) => (await HostAsync()).Tell(message, _other);
 
-    private async Task<RoomMail> ToOtherAsync() => (RoomMail)await _other.FishForMessageAsync(message => message is RoomMail { Number: 0 }, Soon);
+    private async Task<EntityBatch> ToOtherAsync() => (EntityBatch)await _other.FishForMessageAsync(message => message is EntityBatch { Number: 0 }, Soon);
 
-    private sealed class Listener : IRoomListener
+    private sealed class Listener : IEntityListener
     {
         public ConcurrentQueue<string> Heard { get; } = [];
 

@@ -3,7 +3,7 @@ namespace ActorCluster.Rooms;
 /// <summary>How much of a room's history is kept.</summary>
 /// <param name="Age">Events may go when they are older; zero keeps them at any age.</param>
 /// <param name="Rows">And those before the newest so many; zero keeps any number.</param>
-internal sealed record RoomRetention(TimeSpan Age, long Rows)
+internal sealed record EventRetention(TimeSpan Age, long Rows)
 {
     /// <summary>Younger events never go: an owner that does not know that it was replaced is stopped by them alone.</summary>
     public static readonly TimeSpan AgeMin = TimeSpan.FromDays(1);

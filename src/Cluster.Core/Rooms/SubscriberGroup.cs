@@ -2,7 +2,7 @@ namespace ActorCluster.Rooms;
 
 /// <summary>Some followers of a room that are told as one item of the thread pool: to queue each of a thousand would cost more than what they do.</summary>
 /// <remarks>Followers come and go under the room's lock.</remarks>
-internal sealed class FollowerGroup(RoomRelay room) : IThreadPoolWorkItem
+internal sealed class SubscriberGroup(RoomRelay room) : IThreadPoolWorkItem
 {
     private const int Size = 32; // What waits behind a group waits for its sends, a few microseconds each.
 

@@ -4,7 +4,7 @@ namespace ActorCluster.Rooms;
 /// Finds how much of what a reader has seen is still a room's history. A restore or a fail-over of the database can replace its newest events.
 /// </summary>
 /// <remarks>An event is recognised by its time: one that took its number later has a later time.</remarks>
-internal static class RoomRewind
+internal static class StreamRewind
 {
     /// <summary>Returns <paramref name="after"/> if the reader's history stands; else the newest event that both have.</summary>
     /// <param name="after">The reader's cursor.</param>

@@ -10,7 +10,7 @@ namespace ActorCluster.Rooms;
 /// </remarks>
 /// <param name="routes">Sends.</param>
 /// <param name="passivateAfter">A room that is not asked for so long stops.</param>
-internal sealed class RoomSubscriptions(RoomRoutes routes, TimeSpan passivateAfter)
+internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivateAfter)
 {
     public static readonly TimeSpan RenewAfterMax = TimeSpan.FromSeconds(20);
 
@@ -29,7 +29,7 @@ internal sealed class RoomSubscriptions(RoomRoutes routes, TimeSpan passivateAft
         Math.Min(_rooms.Count * RenewMsPerRoom, Math.Min(RenewAfterMax.TotalMilliseconds, passivateAfter.TotalMilliseconds / 2)) - RelayMs;
 
     /// <inheritdoc cref="IRoomHost.Follow" path="/summary" />
-    public void Follow(string room, IRoomListener listener, long nowMs)
+    public void Follow(string room, IEntityListener listener, long nowMs)
     {
         Followed? followed;
         lock (_lock)
@@ -46,12 +46,12 @@ internal sealed class RoomSubscriptions(RoomRoutes routes, TimeSpan passivateAft
             }
             (followed.AskedAtMs, followed.IsAnswered) = (nowMs, false);
         }
-        if (routes.TrySend(new RoomListen(room) { Attending = listener.Attending, Watching = listener.Watching }, nowMs)) return;
+        if (routes.TrySend(new EntitySubscribe(room) { Attending = listener.Attending, Watching = listener.Watching }, nowMs)) return;
         lock (_lock) Enqueue(followed);
     }
 
     /// <summary>Returns the room's actor where that is to be told itself that nobody follows it any more.</summary>
-    public IActorRef? Unfollow(string room, IRoomListener listener, long nowMs)
+    public IActorRef? Unfollow(string room, IEntityListener listener, long nowMs)
     {
         Followed? followed;
         lock (_lock)
@@ -63,20 +63,20 @@ internal sealed class RoomSubscriptions(RoomRoutes routes, TimeSpan passivateAft
             followed.IsDue = false;
             if (followed.Owner is not null) _owners.Remove(followed.Owner);
         }
-        if (followed.Peer is not null) routes.TrySend(new RoomListen(room, Stop: true), nowMs);
+        if (followed.Peer is not null) routes.TrySend(new EntitySubscribe(room, Stop: true), nowMs);
         return followed.Owner;
     }
 
-    public ImmutableArray<IRoomListener> Of(string room)
+    public ImmutableArray<IEntityListener> Of(string room)
     {
         lock (_lock) return _rooms.TryGetValue(room, out var followed) ? followed.Listeners : [];
     }
 
     /// <summary>A room has answered, by the mail of a node or as an actor. Returns the actor that answered before, where that is another one.</summary>
-    public IActorRef? Answered(RoomListening answer, MailPeer? peer, IActorRef? owner)
+    public IActorRef? Answered(EntitySubscribed answer, PeerNode? peer, IActorRef? owner)
     {
         IActorRef? former;
-        ImmutableArray<IRoomListener> listeners;
+        ImmutableArray<IEntityListener> listeners;
         lock (_lock)
         {
             if (!_rooms.TryGetValue(answer.Room, out var followed)) return null;
@@ -93,13 +93,13 @@ internal sealed class RoomSubscriptions(RoomRoutes routes, TimeSpan passivateAft
     public void Gone(IActorRef owner) => Lose(() => _owners.Remove(owner, out var followed) ? [followed] : []);
 
     /// <summary>A room on that node has ended the subscription.</summary>
-    public void Gone(string room, MailPeer peer) => Lose(() => _rooms.TryGetValue(room, out var followed) && followed.Peer == peer ? [followed] : []);
+    public void Gone(string room, PeerNode peer) => Lose(() => _rooms.TryGetValue(room, out var followed) && followed.Peer == peer ? [followed] : []);
 
     /// <summary>A node has ended, or some of its mail is lost.</summary>
-    public void Gone(MailPeer peer) => Lose(() => [.. _rooms.Values.Where(followed => followed.Peer == peer)]);
+    public void Gone(PeerNode peer) => Lose(() => [.. _rooms.Values.Where(followed => followed.Peer == peer)]);
 
     /// <summary>The room's subscription if it waits in the queue, from which it is taken.</summary>
-    public RoomListen? TakeDue(string room, long nowMs)
+    public EntitySubscribe? TakeDue(string room, long nowMs)
     {
         lock (_lock) return _rooms.TryGetValue(room, out var followed) ? Take(followed, nowMs) : null;
     }
@@ -112,7 +112,7 @@ internal sealed class RoomSubscriptions(RoomRoutes routes, TimeSpan passivateAft
         for (; left > 0 && most > 0; left--)
         {
             Followed? followed;
-            RoomListen? listen;
+            EntitySubscribe? listen;
             bool wasUnanswered;
             lock (_lock)
             {
@@ -126,11 +126,11 @@ internal sealed class RoomSubscriptions(RoomRoutes routes, TimeSpan passivateAft
         }
     }
 
-    private static RoomListen? Take(Followed followed, long nowMs)
+    private static EntitySubscribe? Take(Followed followed, long nowMs)
     {
         if (!followed.IsDue) return null;
         (followed.IsDue, followed.IsAnswered, followed.AskedAtMs) = (false, false, nowMs);
-        return new RoomListen(followed.Room);
+        return new EntitySubscribe(followed.Room);
     }
 
     private void Enqueue(Followed followed)
@@ -155,13 +155,13 @@ internal sealed class RoomSubscriptions(RoomRoutes routes, TimeSpan passivateAft
     {
         public string Room => room;
 
-        public ImmutableArray<IRoomListener> Listeners { get; set; } = [];
+        public ImmutableArray<IEntityListener> Listeners { get; set; } = [];
 
         /// <summary>The room's actor, if it answers by itself.</summary>
         public IActorRef? Owner { get; set; }
 
         /// <summary>Its node, if it answers by mail.</summary>
-        public MailPeer? Peer { get; set; }
+        public PeerNode? Peer { get; set; }
 
         public long AskedAtMs { get; set; }
 
