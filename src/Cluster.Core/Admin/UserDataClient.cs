@@ -1,6 +1,7 @@
 using System.Data.Common;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;

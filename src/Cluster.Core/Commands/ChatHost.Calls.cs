@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
+using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;

@@ -5,6 +5,7 @@ using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Conferences;
+using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;

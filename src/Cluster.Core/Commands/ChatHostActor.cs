@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;

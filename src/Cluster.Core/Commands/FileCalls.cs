@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;

@@ -1,4 +1,5 @@
 using ActorCluster.Conferences;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;

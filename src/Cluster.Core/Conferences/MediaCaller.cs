@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorCluster.Entities;
 using ActorCluster.Media;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;

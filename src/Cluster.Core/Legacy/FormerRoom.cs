@@ -1,4 +1,5 @@
 using ActorCluster.Chat;
+using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;

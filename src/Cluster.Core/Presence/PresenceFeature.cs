@@ -1,7 +1,7 @@
+using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using ActorCluster.Storage;
 using Akka.Actor;

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 

@@ -1,3 +1,5 @@
+using ActorCluster.Entities;
+
 namespace ActorCluster.Rooms;
 
 /// <summary>Contents of the files in rooms, a piece at a time. Thread-safe; no call blocks.</summary>

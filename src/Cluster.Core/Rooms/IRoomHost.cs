@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Membership;
 
 namespace ActorCluster.Rooms;

@@ -1,3 +1,5 @@
+using ActorCluster.Entities;
+
 namespace ActorCluster.Rooms;
 
 /// <summary>What decides in a room and holds what decisions need: no actor, no clock, no store.</summary>

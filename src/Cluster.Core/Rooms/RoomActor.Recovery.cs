@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Event;

@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.Event;

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 
 namespace ActorCluster.Rooms;
 

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Globalization;
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 

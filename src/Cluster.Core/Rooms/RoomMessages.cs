@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Akka.Actor;

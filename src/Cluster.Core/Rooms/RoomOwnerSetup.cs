@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using Akka.Actor;
 
 namespace ActorCluster.Rooms;

@@ -1,4 +1,5 @@
 using System.Numerics;
+using ActorCluster.Entities;
 
 namespace ActorCluster.Rooms;
 

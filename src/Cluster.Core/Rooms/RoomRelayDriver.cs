@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorCluster.Entities;
 
 namespace ActorCluster.Rooms;
 

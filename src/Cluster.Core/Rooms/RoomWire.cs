@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using Google.Protobuf;
 

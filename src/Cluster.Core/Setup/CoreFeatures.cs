@@ -5,6 +5,7 @@ using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Conferences;
 using ActorCluster.Diagnostics;
+using ActorCluster.Entities;
 using ActorCluster.Feed;
 using ActorCluster.Hooks;
 using ActorCluster.Jobs;

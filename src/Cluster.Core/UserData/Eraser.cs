@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Feed;
 using ActorCluster.Legacy;
 using ActorCluster.Persistence;

@@ -1,4 +1,5 @@
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Feed;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;

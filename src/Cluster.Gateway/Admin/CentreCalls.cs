@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorCluster.Admin;
+using ActorCluster.Entities;
 using ActorCluster.Jobs;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;

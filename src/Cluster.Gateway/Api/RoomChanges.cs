@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using Google.Protobuf;
 

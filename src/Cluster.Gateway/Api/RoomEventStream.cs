@@ -1,5 +1,5 @@
 using System.Text;
-using ActorCluster.Rooms;
+using ActorCluster.Entities;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 

@@ -1,5 +1,5 @@
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
+using ActorCluster.Entities;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway;

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;

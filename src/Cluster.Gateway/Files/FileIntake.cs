@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;

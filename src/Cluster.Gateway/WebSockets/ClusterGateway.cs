@@ -5,6 +5,7 @@ using ActorCluster.Admin;
 using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Conferences;
+using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;

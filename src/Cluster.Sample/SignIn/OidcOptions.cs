@@ -1,3 +1,5 @@
+using ActorCluster.Entities;
+
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>An OpenID Connect provider that signs people in.</summary>

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Legacy;
 using ActorCluster.Rooms;

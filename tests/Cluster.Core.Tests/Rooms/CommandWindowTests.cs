@@ -1,4 +1,4 @@
-using ActorCluster.Rooms;
+using ActorCluster.Entities;
 
 namespace ActorCluster.Tests.Rooms;
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using ActorCluster.Tests.Storage;
 using Xunit.Abstractions;

@@ -1,6 +1,7 @@
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
+using ActorCluster.Entities;
 using ActorCluster.Media;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;

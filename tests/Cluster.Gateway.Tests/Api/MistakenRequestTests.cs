@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Client;

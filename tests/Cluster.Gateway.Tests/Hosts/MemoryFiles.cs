@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Presence;

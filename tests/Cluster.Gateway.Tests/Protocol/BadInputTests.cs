@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using ActorCluster.Entities;
 using ActorCluster.Gateway.Tests.Hosts;
-using ActorCluster.Rooms;
 using static ActorCluster.Gateway.Tests.Frames;
 
 namespace ActorCluster.Gateway.Tests;

@@ -1,5 +1,5 @@
 using System.Buffers.Text;
-using ActorCluster.Rooms;
+using ActorCluster.Entities;
 
 namespace ActorCluster.Gateway.Tests;
 

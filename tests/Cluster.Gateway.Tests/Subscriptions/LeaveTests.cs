@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorCluster.Client;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests;

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorCluster.Entities;
 using ActorCluster.Gateway.Tests.Hosts;
 using ActorCluster.Rooms;
 

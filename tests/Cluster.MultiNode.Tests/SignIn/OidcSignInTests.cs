@@ -1,5 +1,6 @@
 using System.Net;
 using System.Security.Claims;
+using ActorCluster.Entities;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Sample.SignIn;
 

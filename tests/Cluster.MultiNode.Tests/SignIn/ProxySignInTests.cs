@@ -1,4 +1,5 @@
 using System.Net;
+using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Sample.SignIn;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Claims;
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using Microsoft.Extensions.Logging;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>Identity of a client across reconnects: 128 random bits, issued by a gateway and bound to one user.</summary>
 internal readonly record struct ClientId(UInt128 Value) : IComparable<ClientId>

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>
 /// Knows on which node each shard is, so that calls to many rooms travel as one mail. It is only a shortcut: that node's shard region still decides,

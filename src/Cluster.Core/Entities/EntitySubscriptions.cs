@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
+using ActorCluster.Rooms;
 using Akka.Actor;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>Who on this node follows which room, and when that room is asked again. Knows no clock; thread-safe.</summary>
 /// <remarks>

@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>A call that waits for its answer.</summary>
 /// <param name="number">Of this node's own, for the answer.</param>

@@ -1,4 +1,6 @@
-namespace ActorCluster.Rooms;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Entities;
 
 /// <summary>Some followers of a room that are told as one item of the thread pool: to queue each of a thousand would cost more than what they do.</summary>
 /// <remarks>Followers come and go under the room's lock.</remarks>

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
+using ActorCluster.Rooms;
 using Akka.Actor;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>Traces calls to a room: at the caller, and, one for each room that gets a traced call, at its owner.</summary>
 internal sealed class CallSpans

@@ -1,4 +1,4 @@
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>When a room saves a snapshot. A small one is cheap to write, so small rooms save often, and have little to replay after a crash.</summary>
 /// <remarks>A <c>size</c> counts the members and the remembered commands, and a <c>tail</c> the events since the last snapshot.</remarks>

@@ -1,7 +1,8 @@
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 using Akka.Actor;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>A room's subscribers, and its answers and notifications until the end of a turn.</summary>
 /// <remarks>Belongs to the room's actor, and is used on its turn only.</remarks>

@@ -1,6 +1,7 @@
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>Splits lists so that each message fits into a frame of Akka.Remote's default size, 128,000 bytes. A larger one would be dropped.</summary>
 internal static class FrameBudget

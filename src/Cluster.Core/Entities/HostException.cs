@@ -2,7 +2,7 @@ using System.Data.Common;
 using ActorCluster.Lifecycle;
 using ActorCluster.Storage;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>Why there was no answer.</summary>
 internal enum HostFailure

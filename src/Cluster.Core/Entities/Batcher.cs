@@ -1,4 +1,4 @@
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>Sends what has gathered while the thread pool was busy. Waits for no clock, so a single item leaves at once.</summary>
 internal abstract class Batcher : IThreadPoolWorkItem

@@ -1,4 +1,6 @@
-namespace ActorCluster.Rooms;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Entities;
 
 /// <summary>Somebody on this node who is told what commits in a room: one for all sessions that follow it.</summary>
 internal interface IEntityListener

@@ -1,4 +1,4 @@
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>
 /// Tells from the times of answers when rooms cannot keep up. Clients' commands are then admitted only while the backlog is what rooms answer in a

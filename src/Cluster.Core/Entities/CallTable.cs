@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>The calls of this node that are not answered yet: what is sent again, and what is given up. Knows no clock; thread-safe.</summary>
 internal sealed class CallTable(int perTargetMax, int max)

@@ -1,8 +1,9 @@
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>Messages of many rooms that go from one node to another together. Remoting costs the same for one message as for dozens of ours.</summary>
 /// <param name="Number">Counts what rooms send to that node, so that it notices a loss; 0 for mail to rooms, which is repeated until it is answered.</param>

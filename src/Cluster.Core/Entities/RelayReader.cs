@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>One who reads a room's stream at his own pace.</summary>
 internal sealed class RelayReader : IRoomFollower, IDisposable

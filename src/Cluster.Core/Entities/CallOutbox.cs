@@ -1,7 +1,8 @@
 using System.Runtime.InteropServices;
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>Gathers calls: those to one room become one message, and those to one node one mail. Thread-safe.</summary>
 /// <remarks><see cref="CallTable"/> bounds it.</remarks>

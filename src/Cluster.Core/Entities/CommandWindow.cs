@@ -1,4 +1,4 @@
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>What a room knows of a command id.</summary>
 internal enum CommandKnowledge

@@ -1,4 +1,6 @@
-namespace ActorCluster.Rooms;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Entities;
 
 /// <summary>
 /// Finds how much of what a reader has seen is still a room's history. A restore or a fail-over of the database can replace its newest events.

@@ -1,9 +1,8 @@
 using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
-using ActorCluster.Rooms;
 
-namespace ActorCluster.Commands;
+namespace ActorCluster.Entities;
 
 /// <summary>Command ids for callers that have no connection, and so no numbers of their own. Thread-safe.</summary>
 internal sealed class CommandIds

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using ActorCluster.Persistence;
 using Akka.Actor;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Entities;
 
 /// <summary>Gathers what the rooms of this node send, as one mail for each node. Thread-safe.</summary>
 internal sealed class BatchSender : Batcher
