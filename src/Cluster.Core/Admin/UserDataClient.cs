@@ -70,7 +70,7 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
     {
         try
         {
-            return await host.PresenceOfAsync([user]).ConfigureAwait(false) is [{ IsOnline: true } or { LastSeen: not null }];
+            return await host.Presence.PresenceOfAsync([user]).ConfigureAwait(false) is [{ IsOnline: true } or { LastSeen: not null }];
         }
         catch (HostException failure) when (failure.Kind == HostFailure.NotHosted)
         {

@@ -14,7 +14,7 @@ internal sealed class ChatFeature(NodeState node, RoomServices rooms) : RoomKind
 
     protected override string ProbeKey => $"\u0001{Node.Name}";
 
-    public override IRoomRules? NewRules(string key) => ConferenceKey.Is(key) ? null : new ChatRoom(key);
+    public override IRoomRules? NewRules(string key) => ChatRoomRegion.Has(key) ? new ChatRoom(key) : null;
 
     public override Task BeforeJoiningAsync(NodeContext context)
     {

@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using Akka.Actor;
 
@@ -6,5 +7,5 @@ namespace ActorCluster.Chat;
 /// <summary>The actor of a public room, a private room or a direct conversation.</summary>
 internal sealed class ChatRoomActor(string room, RoomOwnerSetup setup) : RoomActor(room, setup, new ChatRoom(room))
 {
-    public static Props PropsOf(string room, RoomOwnerSetup setup) => RoomOwnerSetup.PropsOf(() => new ChatRoomActor(room, setup));
+    public static Props PropsOf(string room, RoomOwnerSetup setup) => EntitySetup.PropsOf(() => new ChatRoomActor(room, setup));
 }

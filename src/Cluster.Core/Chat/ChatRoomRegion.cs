@@ -1,3 +1,5 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
 using ActorCluster.Sharding;
@@ -15,7 +17,9 @@ internal static class ChatRoomRegion
     /// <summary>Nodes must agree on it, for as long as a cluster lives.</summary>
     public const int Shards = LiveOptions.RoomShards;
 
-    private static readonly HashCodeMessageExtractor Extractor = HashCodeMessageExtractor.Create(Shards, message => (message as IEntityMessage)?.Room);
+    private static readonly HashCodeMessageExtractor Extractor = HashCodeMessageExtractor.Create(Shards, message => (message as IEntityMessage)?.Key);
+
+    public static bool Has(string key) => RoomKey.KindOf(key) is RoomKind.Public or RoomKind.Private or RoomKind.Direct;
 
     public static string ShardOf(string room) => Extractor.ShardId(room, null);
 

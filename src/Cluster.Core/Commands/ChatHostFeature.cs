@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using ActorCluster.Chat;
 using ActorCluster.Conferences;
+using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -18,25 +18,30 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
 
     public ChatHost Host { get; } = host;
 
+    private (RegionFeature Feature, EntityRegion Region)[] Regions =>
+        [(chat, Host.Rooms), (presence, Host.Presence.Region), (conferences, Host.Conferences)];
+
     public override void Configure(NodeContext context)
     {
         _transports = [.. context.Services.GetServices<IChatFront>()];
         if (!node.OwnsCluster && (chat.Plan ?? presence.Plan ?? conferences.Plan) is not null && context.Services.GetService<IChatHost>() is null)
             context.Log.Doubtful("IChatRooms, IPresence and IConferences cannot be injected on this node. Call services.AddClusterServices().");
-        Host.WithoutHosts = room => (room is null ? presence : ConferenceKey.Is(room) ? conferences : (RegionFeature)chat).WithoutHosts;
+        foreach (var (feature, region) in Regions)
+        {
+            region.WithoutHosts = () => feature.WithoutHosts;
+            feature.RegionRestarted += () => region.Connect(feature.Region);
+        }
     }
 
     public override void Joining(NodeContext context, MembershipAgent membership)
     {
         ClientSessions.Serve(context.System, node, _transports);
-        membership.StoreLostCommits += Host.StoreWentBack;
+        life.StoreWentBack += Host.Entities.StoreWentBack;
     }
 
     public override Task StartRegionsAsync(NodeContext context)
     {
         Host.Start(context.System, chat.Region, presence.Region, conferences.Region);
-        foreach (var feature in (RegionFeature[])[chat, presence, conferences])
-            feature.RegionRestarted += () => Host.Reconnect(chat.Region, presence.Region, conferences.Region);
         return Task.CompletedTask;
     }
 

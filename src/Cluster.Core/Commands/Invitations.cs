@@ -20,7 +20,7 @@ internal static class Invitations
     /// <exception cref="HostException">The room did not answer.</exception>
     public static async Task<Result<RoomCommand>> CheckAsync(string room, RoomCommand command, string invitee, IRoomHost host)
     {
-        if (await host.BlockedByAsync(invitee, command.User).ConfigureAwait(false) is not { } blocked) return Rejections.DatabaseUnavailable();
+        if (await host.Store.BlockedByAsync(invitee, command.User).ConfigureAwait(false) is not { } blocked) return Rejections.DatabaseUnavailable();
         if (blocked.Count > 0)
         {
             // A host has the conference on their list, so making an absent user one is an invitation.
@@ -31,7 +31,7 @@ internal static class Invitations
         if (command is not ManageCommand invite) return Result.Of(command);
 
         // An invitation that the user is not shown must not swallow this one.
-        return await host.BlockedInvitationAsync(invitee, room).ConfigureAwait(false) is { } unseen
+        return await host.Store.BlockedInvitationAsync(invitee, room).ConfigureAwait(false) is { } unseen
             ? Result.Of<RoomCommand>(invite with { Renews = unseen.Count > 0 })
             : Rejections.DatabaseUnavailable();
     }

@@ -25,7 +25,7 @@ internal sealed class PresenceClient(IChatHost host) : IPresence
 
     public IDisposable Hold(string user)
     {
-        host.Connected(ChatNames.User(user));
+        host.Presence.Connected(ChatNames.User(user));
         return new Held(host, user);
     }
 
@@ -35,7 +35,7 @@ internal sealed class PresenceClient(IChatHost host) : IPresence
 
         public void Dispose()
         {
-            if (Interlocked.Exchange(ref _isOver, 1) == 0) host.Disconnected(user);
+            if (Interlocked.Exchange(ref _isOver, 1) == 0) host.Presence.Disconnected(user);
         }
     }
 }

@@ -5,7 +5,7 @@ internal sealed record ReadUpToRequest(string Room, long Seq) : Request<Nothing>
 {
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        if (!await context.Host.ReadUpToAsync(Room!, context.Caller.User, Seq).ConfigureAwait(false)) return Rejections.DatabaseUnavailable();
+        if (!await context.Host.Store.ReadUpToAsync(Room!, context.Caller.User, Seq).ConfigureAwait(false)) return Rejections.DatabaseUnavailable();
         context.Host.Notice(context.Caller.User);
         return default;
     }

@@ -1,5 +1,6 @@
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
 using ActorCluster.Entities;
 using ActorCluster.Rooms;
 

@@ -66,7 +66,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
             ? context.Host.ExecuteAsync(Room!, command, Id, After)
             : context.Host.ExecuteForClientAsync(Room!, command, Id, After, ContinuesInline);
         var hidesOrShows = command is JoinCommand or LeaveCommand && RoomKey.IsConversationOf(Room!, command.User);
-        if (hidesOrShows && !await context.Host.HideOrShowAsync(Room!, command, answer).ConfigureAwait(false)) return Rejections.DatabaseUnavailable();
+        if (hidesOrShows && !await context.Host.Store.HideOrShowAsync(Room!, command, answer).ConfigureAwait(false)) return Rejections.DatabaseUnavailable();
         var reply = await answer.ConfigureAwait(false);
         if (ChangesOwnList(Command, reply) || (reply.Seq > 0 && MayListOrUnlistCaller())) context.Host.Notice(Command.User);
         return Result.Of(reply);

@@ -18,7 +18,7 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        await context.Host.SetPresenceAsync(context.Caller.User, Show, Text).ConfigureAwait(false);
+        await context.Host.Presence.SetPresenceAsync(context.Caller.User, Show, Text).ConfigureAwait(false);
         return default;
     }
 }

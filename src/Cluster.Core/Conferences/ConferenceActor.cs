@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Placement;
 using ActorCluster.Rooms;
 using Akka.Actor;
@@ -34,19 +35,19 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     }
 
     private ConferenceActor(string room, RoomOwnerSetup setup, ConferenceMedia? media, Conference conference)
-        : base(room, setup, conference) => (_name, _conference, _media, _time) = (ConferenceKey.NameOf(room), conference, media, setup.Time);
+        : base(room, setup, conference) => (_name, _conference, _media, _time) = (ConferenceKey.NameOf(room), conference, media, setup.Entities.Time);
 
     public ITimerScheduler Timers { get; set; } = null!;
 
     private TimeSpan Now => _time.GetElapsedTime(0);
 
-    protected override void PreStart()
+    protected override void OnRecovered()
     {
-        base.PreStart();
+        base.OnRecovered();
         Timers.StartPeriodicTimer(nameof(Look), Look.Instance, LookEvery);
     }
 
-    protected override void OnCommand(object message, IActorRef sender)
+    protected override void Serve(object message, IActorRef sender)
     {
         switch (message)
         {
@@ -79,7 +80,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 if (_conference.Members == 0) _cameBy = (sender.Path.Address.HasLocalScope ? Cluster.Get(Context.System).SelfAddress : sender.Path.Address).ToString();
                 break;
         }
-        base.OnCommand(message, sender);
+        base.Serve(message, sender);
         SeeToMedia();
     }
 

@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using Akka.Actor;
@@ -20,8 +21,8 @@ internal static class ConferenceRegion
         ShardRegions.StartAsync(
             system,
             plan,
-            room => RoomOwnerSetup.PropsOf(() => new ConferenceActor(room, owners, media)),
-            HashCodeMessageExtractor.Create(Shards, message => (message as IEntityMessage)?.Room),
+            room => EntitySetup.PropsOf(() => new ConferenceActor(room, owners, media)),
+            HashCodeMessageExtractor.Create(Shards, message => (message as IEntityMessage)?.Key),
             settings.PassivateAfter,
             StopEntity.Instance,
             placement);

@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Media;
 using ActorCluster.Media.Janus;

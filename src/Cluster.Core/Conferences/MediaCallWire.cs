@@ -12,7 +12,7 @@ internal static class MediaCallWire
         WireType.Of<MediaCall, Wire.MediaCall>("media.call.v1", Wire.MediaCall.Parser, ToWire, From),
         WireType.Of<MediaReply, Wire.MediaReply>("media.reply.v1", Wire.MediaReply.Parser, ToWire, From),
         WireType.Of<MediaLeaves, Wire.MediaLeaves>(
-            "media.leaves.v1", Wire.MediaLeaves.Parser, l => new Wire.MediaLeaves { Room = l.Room, Life = l.Life, IsLost = l.IsLost, To = l.To },
+            "media.leaves.v1", Wire.MediaLeaves.Parser, l => new Wire.MediaLeaves { Room = l.Key, Life = l.Life, IsLost = l.IsLost, To = l.To },
             l => new MediaLeaves(l.Room, l.Life, l.IsLost) { To = l.To }),
     ];
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorCluster.Entities;
 using ActorCluster.Media;
 using ActorCluster.Placement;
 using ActorCluster.Rooms;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using ActorCluster.Entities;
 using ActorCluster.Media;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using Akka.Event;
 
 namespace ActorCluster.Conferences;
@@ -56,10 +56,10 @@ internal sealed record MediaReply(string? Sdp = null) : IWire, IDeadLetterSuppre
 }
 
 /// <summary>The media room of a conference is lost with its server, or should leave its node.</summary>
-/// <param name="Room">Key of the conference.</param>
+/// <param name="Key">Key of the conference.</param>
 /// <param name="Life">Of the node that has the room.</param>
 /// <param name="IsLost">It is gone already.</param>
-internal sealed record MediaLeaves(string Room, long Life, bool IsLost) : IEntityMessage
+internal sealed record MediaLeaves(string Key, long Life, bool IsLost) : IEntityMessage
 {
     /// <summary>The node that an operator wants; empty: the policy chooses.</summary>
     public string To { get; init; } = "";

@@ -4,7 +4,7 @@ using Akka.Actor;
 
 namespace ActorCluster.Entities;
 
-/// <summary>Gathers what the rooms of this node send, as one mail for each node. Thread-safe.</summary>
+/// <summary>Gathers what the entities of this node send, as one batch for each node. Thread-safe.</summary>
 internal sealed class BatchSender : Batcher
 {
     private readonly Lock _lock = new();
@@ -14,11 +14,11 @@ internal sealed class BatchSender : Batcher
     private Action<PeerNode, IReadOnlyList<IWire>> _readOwn = static (_, _) => { };
     private volatile IActorRef? _self;
 
-    /// <summary>Takes this node's mail; null until it serves.</summary>
+    /// <summary>Takes this node's batches; null until it serves.</summary>
     public IActorRef? Self => _self;
 
-    /// <param name="self">Takes the mail of other nodes.</param>
-    /// <param name="readOwn">Takes what rooms send to their own node, one call at a time.</param>
+    /// <param name="self">Takes the batches of other nodes.</param>
+    /// <param name="readOwn">Takes what entities send to their own node, one call at a time.</param>
     public void Open(IActorRef self, Action<PeerNode, IReadOnlyList<IWire>> readOwn)
     {
         _readOwn = readOwn;
@@ -26,7 +26,7 @@ internal sealed class BatchSender : Batcher
         _self = self;
     }
 
-    /// <summary>Null for a node that has never sent mail: it may not understand any.</summary>
+    /// <summary>Null for a node that has never sent batches: it may not understand any.</summary>
     public PeerNode? Find(IActorRef node) => _peers.GetValueOrDefault(node);
 
     public PeerNode Add(IActorRef node) => _peers.GetOrAdd(node, static actor => new PeerNode(actor));
@@ -37,7 +37,7 @@ internal sealed class BatchSender : Batcher
         return peer;
     }
 
-    /// <summary>Sends each node a mail, even an empty one, by which it notices if the last one was lost.</summary>
+    /// <summary>Sends each node a batch, even an empty one, by which it notices if the last one was lost.</summary>
     public void Confirm()
     {
         foreach (var (_, peer) in _peers)

@@ -1,19 +1,19 @@
 using System.Diagnostics;
-using ActorCluster.ChatRooms;
 using ActorCluster.Common;
-using ActorCluster.Rooms;
 using Akka.Actor;
 
 namespace ActorCluster.Entities;
 
-/// <summary>Traces calls to a room: at the caller, and, one for each room that gets a traced call, at its owner.</summary>
+/// <summary>Traces calls: at the caller, and at the actor, which has an instance once it gets a traced call.</summary>
 internal sealed class CallSpans
 {
-    private readonly Dictionary<(IActorRef Asker, long Number), Activity> _open = [];
+    private readonly Dictionary<(IActorRef Caller, long Number), Activity> _open = [];
 
-    public static async Task<RoomReply> AroundAsync(RoomCall call, Func<RoomCall, Task<RoomReply>> send, Meters? meters)
+    public static async Task<T> AroundAsync<T>(EntityCall call, Func<EntityCall, Task<T>> send, Meters? meters)
     {
-        var (method, began, error) = (RoomCodecs.All.Of(call.Command).Name, Stopwatch.GetTimestamp(), (string?)null);
+        var method = call.Method;
+        var began = Stopwatch.GetTimestamp();
+        string? error = null;
         using var span = Spans.OfCall(method, ActivityKind.Client);
         try
         {
@@ -31,16 +31,17 @@ internal sealed class CallSpans
         }
     }
 
-    public void Begin(IActorRef asker, RoomCall call)
+    public void Begin(IActorRef caller, EntityCall call)
     {
         var before = Activity.Current; // An actor goes on with other calls.
-        if (!_open.ContainsKey((asker, call.Number)) && Spans.OfCall(RoomCodecs.All.Of(call.Command).Name, ActivityKind.Server, call.Trace) is { } span) _open[(asker, call.Number)] = span;
+        if (!_open.ContainsKey((caller, call.Number)) && Spans.OfCall(call.Method, ActivityKind.Server, call.Trace) is { } span)
+            _open[(caller, call.Number)] = span;
         Activity.Current = before;
     }
 
-    public void End(IActorRef asker, in EntityAnswer answer)
+    public void End(IActorRef caller, in EntityAnswer answer)
     {
-        if (!_open.Remove((asker, answer.Number), out var span)) return;
+        if (!_open.Remove((caller, answer.Number), out var span)) return;
         if (answer.Failure is { } failure) span.Fail($"{failure.Kind}");
         span.Dispose();
     }

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Entities;
 
@@ -86,9 +85,9 @@ internal sealed class CallTable(int perTargetMax, int max)
     }
 
     /// <summary>Whether this command still waits for its answer.</summary>
-    public bool IsWaiting(string room, CommandId id)
+    public bool IsWaiting(string key, CommandId id)
     {
-        lock (_lock) return _calls.Values.Any(c => c.Message is RoomCall call && call.Id == id && call.Room == room);
+        lock (_lock) return _calls.Values.Any(c => c.Message is EntityCall call && call.Id == id && call.Key == key);
     }
 
     private PendingCall? Forget(long number)

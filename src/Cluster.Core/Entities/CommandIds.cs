@@ -7,7 +7,7 @@ namespace ActorCluster.Entities;
 /// <summary>Command ids for callers that have no connection, and so no numbers of their own. Thread-safe.</summary>
 internal sealed class CommandIds
 {
-    // A room remembers the last commands of each client, so one that has a single command under way is never forgotten too early.
+    // An entity remembers the last commands of each client, so one that has a single command under way is never forgotten too early.
     private readonly ConcurrentBag<CommandId> _idle = [];
 
     /// <summary>The id of an idempotency key, from its first 16 bytes.</summary>

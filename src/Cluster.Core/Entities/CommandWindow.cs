@@ -1,6 +1,6 @@
 namespace ActorCluster.Entities;
 
-/// <summary>What a room knows of a command id.</summary>
+/// <summary>What an entity knows of a command id.</summary>
 internal enum CommandKnowledge
 {
     /// <summary>Never seen: execute it.</summary>
@@ -19,9 +19,9 @@ internal enum CommandKnowledge
 /// <summary>An executed command.</summary>
 /// <param name="Sequence">The client's number for it.</param>
 /// <param name="Seq">Of its event.</param>
-/// <param name="Members">After it.</param>
+/// <param name="Count">What the kind counted after it, for the reply.</param>
 /// <param name="Mark">By which another command is known that has its number; 0 where that is not known.</param>
-internal readonly record struct ExecutedCommand(long Sequence, long Seq, int Members, uint Mark = 0);
+internal readonly record struct ExecutedCommand(long Sequence, long Seq, int Count, uint Mark = 0);
 
 /// <summary>A client's part of a window, as snapshots keep it.</summary>
 /// <param name="Client">Who.</param>
@@ -30,12 +30,12 @@ internal readonly record struct ExecutedCommand(long Sequence, long Seq, int Mem
 /// <param name="Commands">By number.</param>
 internal sealed record ClientCommands(ClientId Client, long LowWater, long LastUnixMs, IReadOnlyList<ExecutedCommand> Commands);
 
-/// <summary>The commands that a room has executed, per client: what makes a repeat harmless.</summary>
-/// <remarks>Not thread-safe. Bounded: 256 commands a client, 65,536 a room, then the longest idle client goes; 4,096 clients of whom nothing was executed, then the first of them goes.</remarks>
+/// <summary>The commands that an entity has executed, per client: what makes a repeat harmless.</summary>
+/// <remarks>Not thread-safe. Bounded: 256 commands a client, 65,536 an entity, then the longest idle client goes; 4,096 clients of whom nothing was executed, then the first of them goes.</remarks>
 internal sealed class CommandWindow
 {
     public const int PerClientMax = 256;
-    public const int PerRoomMax = 65_536;
+    public const int PerEntityMax = 65_536;
 
     /// <summary>A call that had no answer is repeated for some seconds; whatever is younger than that is remembered beyond the bound.</summary>
     private const long RepeatedWithinMs = 10_000;
@@ -57,6 +57,10 @@ internal sealed class CommandWindow
     /// <summary>Commands whose answer is known.</summary>
     public int Count { get; private set; }
 
+    /// <summary>The failure of a command whose fate is forgotten.</summary>
+    public static EntityFailure TooOld(CommandId id) =>
+        new(HostFailure.TooOld, $"Whether command {id.Sequence} was executed is forgotten; it never will be now.");
+
     public CommandKnowledge Find(CommandId id, out ExecutedCommand executed)
     {
         executed = default;
@@ -73,7 +77,10 @@ internal sealed class CommandWindow
     public bool HasHandled(ClientId id, long sequence) =>
         _clients.TryGetValue(id, out var client) && (sequence <= client.LowWater || sequence <= client.HandledUpTo || client.Find(sequence) is not null);
 
-    /// <summary>Notes that a command was answered without an effect; remembered while the room is in memory, for the order alone.</summary>
+    /// <summary>Whether a command would come before its predecessor.</summary>
+    public bool IsEarly(CommandId id, long after) => after > 0 && !HasHandled(id.Client, after);
+
+    /// <summary>Notes that a command was answered without an effect; remembered while the entity is in memory, for the order alone.</summary>
     public void NoteHandled(CommandId id)
     {
         if (_clients.TryGetValue(id.Client, out var client))
@@ -88,15 +95,15 @@ internal sealed class CommandWindow
             _clients.Remove(first);
     }
 
-    public void NoteExecuted(CommandId id, long seq, int members, long atUnixMs, uint mark = 0)
+    public void NoteExecuted(CommandId id, long seq, int count, long atUnixMs, uint mark = 0)
     {
         if (!_clients.TryGetValue(id.Client, out var client)) client = _clients[id.Client] = new Client(id.Client);
-        Count += client.Insert(new ExecutedCommand(id.Sequence, seq, members, mark));
+        Count += client.Insert(new ExecutedCommand(id.Sequence, seq, count, mark));
         client.HandledUpTo = Math.Max(client.HandledUpTo, id.Sequence);
         client.LastUnixMs = Math.Max(client.LastUnixMs, atUnixMs);
         if (client.Place.List is not null) _byUse.Remove(client.Place);
         _byUse.AddLast(client.Place);
-        while (Count > PerRoomMax && atUnixMs - _byUse.First!.Value.LastUnixMs > RepeatedWithinMs) ForgetLongestIdle();
+        while (Count > PerEntityMax && atUnixMs - _byUse.First!.Value.LastUnixMs > RepeatedWithinMs) ForgetLongestIdle();
     }
 
     /// <summary>Forgets the mark of an event's command. By the mark one could guess a text that was deleted.</summary>

@@ -1,12 +1,11 @@
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Entities;
 
 /// <summary>Splits lists so that each message fits into a frame of Akka.Remote's default size, 128,000 bytes. A larger one would be dropped.</summary>
 internal static class FrameBudget
 {
-    /// <summary>The rest of the frame is for the envelope, with two actor paths, and the room's key.</summary>
+    /// <summary>The rest of the frame is for the envelope, with two actor paths, and the entity's key.</summary>
     public const int Bytes = 120_000;
 
     /// <summary>No UTF-16 code unit takes more bytes in UTF-8.</summary>
@@ -15,23 +14,16 @@ internal static class FrameBudget
     /// <summary>All numbers, tags and the manifest of one entry.</summary>
     private const int BytesPerEntry = 128;
 
-    public static int SizeOf(RoomCall call) =>
-        SizeOf(call.Room.Length + call.Command.User.Length + call.Command.TextLength + call.Trace.Length);
+    /// <summary>A message without a size has at most a key and a user's name.</summary>
+    private const int NameCharactersMax = 256;
 
-    public static int SizeOf(RoomItem item) => SizeOf(item.Event.User.Length + item.Event.TextLength);
+    /// <summary>The size of an entry whose texts have so many characters in all.</summary>
+    public static int OfText(int characters) => BytesPerEntry + (BytesPerCharacter * characters);
 
-    /// <summary>An answer with a room's state, whose size is not known here, travels alone.</summary>
-    public static int SizeOf(EntityAnswer answer) => answer.Standing?.State is null ? SizeOf(answer.Failure?.Text.Length ?? 0) : Bytes;
+    public static int OfBytes(int bytes) => BytesPerEntry + bytes;
 
-    /// <summary>An item of a <see cref="EntityBatch"/>.</summary>
-    public static int SizeOf(IWire item) => item switch
-    {
-        RoomCall call => SizeOf(call),
-        EntityCallBundle bundle => bundle.Calls.Sum(SizeOf),
-        EntityAnswers answers => answers.Items.Sum(SizeOf),
-        EntityEvents news => SizeOf(news.Room.Length) + news.Items.Sum(SizeOf),
-        _ => SizeOf(4 * ChatNames.CharactersMax), // The key of a room and a user's name.
-    };
+    /// <summary>An item of an <see cref="EntityBatch"/>.</summary>
+    public static int SizeOf(IWire item) => item is ISized sized ? sized.Size : OfText(NameCharactersMax);
 
     /// <summary>Keeps the order. A list that fits is returned itself.</summary>
     public static IEnumerable<List<T>> Split<T>(List<T> entries, Func<T, int> sizeOf, int countMax = int.MaxValue) =>
@@ -54,6 +46,11 @@ internal static class FrameBudget
         }
         if (entries.Count > 0) yield return first == 0 ? entries : entries[first..];
     }
+}
 
-    private static int SizeOf(int characters) => BytesPerEntry + (BytesPerCharacter * characters);
+/// <summary>Part of a message whose size varies.</summary>
+internal interface ISized
+{
+    /// <summary>The most bytes that it takes on a link.</summary>
+    int Size { get; }
 }

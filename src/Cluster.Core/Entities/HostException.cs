@@ -10,22 +10,22 @@ internal enum HostFailure
     /// <summary>Too much waits; it took no effect. Repeat it later.</summary>
     Busy,
 
-    /// <summary>The room cannot be reached; perhaps done. Repeat it with the same id.</summary>
+    /// <summary>The entity cannot be reached; perhaps done. Repeat it with the same id.</summary>
     Unavailable,
 
-    /// <summary>The store does not answer; perhaps done. Repeat it with the same id.</summary>
+    /// <summary>The database does not answer; perhaps done. Repeat it with the same id.</summary>
     StoreUnavailable,
 
     /// <summary>No answer in time; perhaps done. Repeat it with the same id.</summary>
     Timeout,
 
-    /// <summary>The room has not handled the command before it; not done. Repeat both in order.</summary>
+    /// <summary>The entity has not handled the command before it; not done. Repeat both in order.</summary>
     OutOfOrder,
 
     /// <summary>Whether it was done is forgotten, and it never will be now.</summary>
     TooOld,
 
-    /// <summary>The room failed at it; final.</summary>
+    /// <summary>The entity failed at it; final.</summary>
     Faulted,
 
     /// <summary>This program hosts no such thing.</summary>
@@ -74,6 +74,9 @@ internal sealed class HostException(HostFailure kind, string message) : Exceptio
             return new ProbeFailure($"its rooms do not answer yet: {failure.Message}", failure.Kind == HostFailure.StoreUnavailable);
         }
     }
+
+    /// <summary>If the call was a command.</summary>
+    public bool MayHaveTakenEffect => Kind is not (HostFailure.Busy or HostFailure.OutOfOrder or HostFailure.NotHosted or HostFailure.NotStarted);
 
     /// <summary>The same command may be sent again.</summary>
     public bool IsRetryable =>

@@ -1,28 +1,40 @@
-using ActorCluster.Rooms;
-
 namespace ActorCluster.Entities;
 
-/// <summary>Somebody on this node who is told what commits in a room: one for all sessions that follow it.</summary>
+/// <summary>Gets an entity's committed events on this node, once for all its subscribers here.</summary>
 internal interface IEntityListener
 {
-    /// <summary>Users of a conference whom it listens for.</summary>
+    /// <summary>The entity drops users whom the renewals of this subscription do not name, so none may be left out.</summary>
+    bool ReportsUsers => false;
+
+    /// <summary>The users for whom it holds connections, if it reports them.</summary>
     IReadOnlyCollection<string> Attending => [];
 
-    /// <summary>The same, for followers that <see cref="IRoomFollower.OnlyWatches"/> describes.</summary>
+    /// <summary>The same, for connections that keep their user present, but whose end does not remove them.</summary>
     IReadOnlyCollection<string> Watching => [];
 
-    /// <summary>The answer to <see cref="IRoomHost.Follow"/>, of committed state.</summary>
-    void Following(long head, int members);
+    /// <inheritdoc cref="EntitySubscribed" path="/summary" />
+    void Subscribed(long head, int count);
 
-    /// <summary>Committed items without a gap, at least one. A call may be lost, late or repeated.</summary>
-    void News(IReadOnlyList<RoomItem> items);
+    /// <summary>Committed events: at least one, and without a gap. A call may be lost, late or repeated.</summary>
+    void Committed(IReadOnlyList<EntityItem> items);
 
-    /// <summary>A member writes something.</summary>
-    void Typing(string user)
+    void Signalled(IEntitySignal signal)
     {
-        // Nobody need know.
+        // Most kinds have none.
     }
 
-    /// <summary>The room's owner is gone: follow again, now.</summary>
+    /// <summary>The entity's actor has stopped: subscribe again, now.</summary>
     void OwnerGone();
+}
+
+/// <summary>Connects listeners to entities. Thread-safe; no call blocks.</summary>
+internal interface IEntitySubscriptions
+{
+    /// <summary>The database may have lost commits: nothing that was read from it, or sent to clients, can be relied on.</summary>
+    event Action? WentBack;
+
+    /// <summary>Asks for the events that commit from now on. Repeat it every 2 s, since an entity forgets a silent node.</summary>
+    void Follow(string key, IEntityListener listener);
+
+    void Unfollow(string key, IEntityListener listener);
 }

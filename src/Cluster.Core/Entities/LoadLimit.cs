@@ -1,8 +1,8 @@
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Tells from the times of answers when rooms cannot keep up. Clients' commands are then admitted only while the backlog is what rooms answer in a
-/// quarter of a second. Rooms that do not answer at all, as during a failover, are no overload. Knows no clock; thread-safe.
+/// Tells from the times of answers when entities cannot keep up. Clients' commands are then admitted only while the backlog is what entities answer in a
+/// quarter of a second. Entities that do not answer at all, as during a failover, are no overload. Knows no clock; thread-safe.
 /// </summary>
 internal sealed class LoadLimit
 {

@@ -1,11 +1,10 @@
 using System.Diagnostics;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Entities;
 
 /// <summary>A call that waits for its answer.</summary>
 /// <param name="number">Of this node's own, for the answer.</param>
-/// <param name="target">Which room, or bucket of users: each may have so many waiting.</param>
+/// <param name="target">Which entity, or other sharded actor: each may have so many waiting.</param>
 /// <param name="message">What is sent, as often as need be.</param>
 internal abstract class PendingCall(long number, string target, object message)
 {
@@ -20,13 +19,16 @@ internal abstract class PendingCall(long number, string target, object message)
 
     public object Message { get; } = message;
 
-    /// <summary>When it is sent again: a message may be lost on its way, above all while a room moves.</summary>
+    /// <summary>When it is sent again: a message may be lost on its way, above all while an entity moves.</summary>
     public long AgainAtMs { get; private set; } = long.MaxValue;
 
     public required long GiveUpAtMs { get; init; }
 
-    /// <summary>What the last try met with.</summary>
-    public EntityFailure? Trouble { get; set; }
+    /// <summary>Has the target; null if no region has such keys.</summary>
+    public EntityRegion? Region { get; init; }
+
+    /// <summary>The failure of the last attempt.</summary>
+    public EntityFailure? LastFailure { get; set; }
 
     /// <summary>A timestamp of <see cref="Stopwatch" />.</summary>
     public long Began { get; } = Stopwatch.GetTimestamp();
@@ -34,7 +36,7 @@ internal abstract class PendingCall(long number, string target, object message)
     /// <summary>When it was last sent.</summary>
     public long SentAtMs { get; private set; }
 
-    /// <summary>The node to which it was last sent by mail.</summary>
+    /// <summary>The node to which it was last sent in a batch.</summary>
     public PeerNode? Via { get; set; }
 
     /// <summary>It waits in <see cref="ShardRoutes"/>, and is not repeated meanwhile.</summary>

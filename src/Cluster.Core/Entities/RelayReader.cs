@@ -1,61 +1,103 @@
 using System.Runtime.CompilerServices;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Entities;
 
-/// <summary>One who reads a room's stream at his own pace.</summary>
-internal sealed class RelayReader : IRoomFollower, IDisposable
+/// <summary>Reads an entity's stream at the pace of code in this process, through moves of the entity and failovers of the database.</summary>
+/// <param name="relays">Of its family.</param>
+/// <param name="key">The entity's.</param>
+/// <param name="after">The sequence number before the first event; null for what commits from now on.</param>
+internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key, long? after) : IRelaySubscriber, IDisposable
+    where TItem : EntityItem
 {
     private const int PageItems = 100;
-    private static readonly TimeSpan StorePause = TimeSpan.FromMilliseconds(500);
+    private const int ReadAgainAfterMs = 500;
+    private const int AskAgainAfterMs = 250;
 
-    private readonly SemaphoreSlim _news = new(0, 1);
+    private readonly SemaphoreSlim _changed = new(0, 1);
+    private long? _cursor = after;
 
-    /// <summary>How far it has read; null before that is known.</summary>
-    public long? Cursor { get; private set; }
+    /// <summary>The time of the last event that it has read; 0 for none.</summary>
+    private long _at;
 
-    /// <summary>The time of the last item that it has read; 0 for none.</summary>
-    public long At { get; private set; }
-
-    public void RoomChanged(RoomRelay relay)
-    {
-        try { _news.Release(); }
-        catch (SemaphoreFullException) { } // He will look anyway.
-        catch (ObjectDisposedException) { } // He has just gone.
-    }
-
-    /// <summary>Items behind a sequence, in order and without a gap, until the relay is outdated.</summary>
-    /// <param name="relay">Of the room.</param>
-    /// <param name="after">Null: what happens from now on.</param>
-    /// <param name="cancel">Ends it.</param>
+    /// <summary>The events in order and without a gap, but for those that the retention has deleted. Call it once.</summary>
     /// <exception cref="InvalidDataException">A newer release wrote one of them.</exception>
-    public async IAsyncEnumerable<RoomItem> ReadAsync(RoomRelay relay, long? after, [EnumeratorCancellation] CancellationToken cancel)
+    public async IAsyncEnumerable<TItem> ReadAsync([EnumeratorCancellation] CancellationToken cancel)
     {
-        var items = new List<RoomItem>();
-        while (!relay.IsOutdated)
+        while (true)
         {
-            items.Clear();
-            var erasures = relay.Erasures;
-            var isHere = relay.TryRead(after ?? long.MaxValue, items, PageItems, out var last);
-            Cursor = after ??= last;
-            if (!isHere && last is not null)
+            var relay = relays.Subscribe(key, this);
+            try
             {
-                if (await relay.ReadAsync(after!.Value, PageItems).WaitAsync(cancel).ConfigureAwait(false) is not { } read)
-                    await Task.Delay(StorePause, cancel).ConfigureAwait(false);
-                else if (read.Count > 0) items.AddRange(read);
-                else if (!relay.IsOutdated) Cursor = after = last; // The retention has removed all that lay between.
+                await foreach (var item in ReadUntilOutdatedAsync(relay, cancel).ConfigureAwait(false)) yield return item;
             }
-            foreach (var item in items)
+            finally
             {
-                if (relay.IsOutdated) yield break;
-                if (relay.Erasures != erasures) break; // The caller may take long for each item, so the rest is read again.
-                yield return item;
-                Cursor = after = item.Seq;
-                At = item.AtUnixMs;
+                relay.Remove(this);
             }
-            if (items.Count == 0 && (isHere || last is null)) await _news.WaitAsync(cancel).ConfigureAwait(false);
+
+            if (_cursor is { } cursor) _cursor = await RewindAsync(cursor, cancel).ConfigureAwait(false);
+            _at = 0;
         }
     }
 
-    public void Dispose() => _news.Dispose();
+    public void Changed(IEntityListener relay)
+    {
+        try
+        {
+            _changed.Release();
+        }
+        catch (Exception cause) when (cause is SemaphoreFullException or ObjectDisposedException)
+        {
+            // It will look anyway, or has just ended.
+        }
+    }
+
+    public void Dispose() => _changed.Dispose();
+
+    private async IAsyncEnumerable<TItem> ReadUntilOutdatedAsync(EntityRelay<TItem> relay, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var items = new List<TItem>();
+        while (!relay.IsOutdated)
+        {
+            items.Clear();
+            var revision = relay.Revision;
+            var isHere = relay.TryRead(_cursor ?? long.MaxValue, items, PageItems, out var last);
+            _cursor ??= last;
+            if (!isHere && last is not null)
+            {
+                if (await relay.ReadAsync(_cursor!.Value, PageItems).WaitAsync(cancel).ConfigureAwait(false) is not { } read)
+                    await Task.Delay(ReadAgainAfterMs, cancel).ConfigureAwait(false);
+                else if (read.Count > 0) items.AddRange(read);
+                else if (!relay.IsOutdated) _cursor = last; // The retention has removed all that lay between.
+            }
+
+            foreach (var item in items)
+            {
+                if (relay.IsOutdated) yield break;
+                if (relay.Revision != revision) break; // The caller may take long for each item, so the rest is read again.
+                yield return item;
+                _cursor = item.Seq;
+                _at = item.AtUnixMs;
+            }
+
+            if (items.Count == 0 && (isHere || last is null)) await _changed.WaitAsync(cancel).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>The database went back: returns the newest event that was read and is still there.</summary>
+    private async Task<long> RewindAsync(long cursor, CancellationToken cancel)
+    {
+        for (; ; await Task.Delay(AskAgainAfterMs, cancel).ConfigureAwait(false))
+        {
+            try
+            {
+                var bounds = await relays.BoundsAsync(key).WaitAsync(cancel).ConfigureAwait(false);
+                return await relays.SharedAsync(key, cursor, _at, bounds).ConfigureAwait(false);
+            }
+            catch (HostException failure) when (failure.IsRetryable)
+            {
+                // The stream waits for the database, as it does at any other time.
+            }
+        }
+    }
 }

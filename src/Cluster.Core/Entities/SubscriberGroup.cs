@@ -1,50 +1,51 @@
-using ActorCluster.Rooms;
-
 namespace ActorCluster.Entities;
 
-/// <summary>Some followers of a room that are told as one item of the thread pool: to queue each of a thousand would cost more than what they do.</summary>
-/// <remarks>Followers come and go under the room's lock.</remarks>
-internal sealed class SubscriberGroup(RoomRelay room) : IThreadPoolWorkItem
+/// <summary>Reads an entity's events from this node's relay.</summary>
+internal interface IRelaySubscriber
+{
+    /// <summary>There may be something to read. It is called under no lock, and other subscribers wait behind it.</summary>
+    void Changed(IEntityListener relay);
+}
+
+/// <summary>Subscribers that are woken by one item of the thread pool: to queue each of a thousand would cost more than their work.</summary>
+/// <remarks>They are added and removed under the relay's lock.</remarks>
+internal sealed class SubscriberGroup(IEntityListener relay) : IThreadPoolWorkItem
 {
     private const int Size = 32; // What waits behind a group waits for its sends, a few microseconds each.
 
-    private volatile IRoomFollower[] _followers = [];
+    private volatile IRelaySubscriber[] _subscribers = [];
     private int _isScheduled;
 
-    public bool IsFull => _followers.Length >= Size;
+    public bool IsFull => _subscribers.Length >= Size;
 
-    public bool IsMany => _followers.Length >= Size / 2;
+    public bool IsMany => _subscribers.Length >= Size / 2;
 
-    public bool IsEmpty => _followers.Length == 0;
+    public bool IsEmpty => _subscribers.Length == 0;
 
-    public bool IsSingle => _followers.Length == 1;
+    public bool IsSingle => _subscribers.Length == 1;
 
-    public IEnumerable<IRoomFollower> Followers => _followers;
+    public IEnumerable<IRelaySubscriber> Subscribers => _subscribers;
 
-    public void Add(IRoomFollower follower) => _followers = [.. _followers, follower];
+    public void Add(IRelaySubscriber subscriber) => _subscribers = [.. _subscribers, subscriber];
 
-    public bool Remove(IRoomFollower follower)
+    public bool Remove(IRelaySubscriber subscriber)
     {
-        var before = _followers;
-        var at = Array.IndexOf(before, follower);
+        var before = _subscribers;
+        var at = Array.IndexOf(before, subscriber);
         if (at < 0) return false;
-        _followers = [.. before.AsSpan(0, at), .. before.AsSpan(at + 1)];
+        _subscribers = [.. before.AsSpan(0, at), .. before.AsSpan(at + 1)];
         return true;
-    }
-
-    public void Typing(string user)
-    {
-        foreach (var follower in _followers) follower.Typing(user);
     }
 
     public void Schedule()
     {
-        if (Volatile.Read(ref _isScheduled) == 0 && Interlocked.Exchange(ref _isScheduled, 1) == 0) ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+        if (Volatile.Read(ref _isScheduled) == 0 && Interlocked.Exchange(ref _isScheduled, 1) == 0)
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
     void IThreadPoolWorkItem.Execute()
     {
-        Interlocked.Exchange(ref _isScheduled, 0); // First: what comes while the followers look is told again.
-        foreach (var follower in _followers) follower.RoomChanged(room);
+        Interlocked.Exchange(ref _isScheduled, 0); // First: what comes while the subscribers read wakes them again.
+        foreach (var subscriber in _subscribers) subscriber.Changed(relay);
     }
 }

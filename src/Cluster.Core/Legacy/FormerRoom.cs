@@ -86,7 +86,7 @@ internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
     private void Restore()
     {
         var (seq, content) = _begin!.Value;
-        _memory.Restore(content with { Clients = [.. content.Clients.Select(c => c with { Commands = [.. c.Commands.Select(e => _answered.TryGetValue(e.Seq, out var members) ? e with { Members = members } : e)] })] }, seq);
+        _memory.Restore(content with { Clients = [.. content.Clients.Select(c => c with { Commands = [.. c.Commands.Select(e => _answered.TryGetValue(e.Seq, out var members) ? e with { Count = members } : e)] })] }, seq);
         _answered.Clear();
         _begin = null;
     }

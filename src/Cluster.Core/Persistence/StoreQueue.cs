@@ -39,11 +39,7 @@ internal sealed class StoreQueue
         lock (_lock)
         {
             if (_isClosed) return null;
-            for (var rows = 0; rows < RowsMax && _writes.TryDequeue(out var write); rows += write.Rows)
-            {
-                write.Seal();
-                taken.Add(write);
-            }
+            for (var rows = 0; rows < RowsMax && _writes.TryDequeue(out var write); rows += write.Rows) taken.Add(write);
             if (_writes.Count > 0) _some.Release();
         }
         if (taken.FindAll(w => w.IsGivenUp) is { Count: > 0 } late)

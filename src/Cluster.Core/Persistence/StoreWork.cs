@@ -26,12 +26,6 @@ internal abstract class StoreWork(CancellationToken cancel)
     public static Exception? FailureIn(List<StoreWork> writes) =>
         writes.Find(write => write.Failure is not (null or JournalConflictException))?.Failure;
 
-    /// <summary>Called when its commit begins.</summary>
-    public virtual void Seal()
-    {
-        // Most work is complete from the start.
-    }
-
     /// <summary>Ends <see cref="Done"/>, and runs what waits for it.</summary>
     public void Tell()
     {
@@ -58,33 +52,15 @@ internal sealed class EventsWork(string id, IReadOnlyList<JournalEntry> entries,
 {
     public string Id { get; } = id;
 
-    private readonly List<JournalEntry> _entries = [.. entries];
-    private bool _isSealed;
-
     public IReadOnlyList<StoreStatement> Beside { get; } = beside ?? [];
 
-    public IReadOnlyList<JournalEntry> Entries => _entries;
+    public IReadOnlyList<JournalEntry> Entries => entries;
 
     /// <summary>The event that must be there; 0 for none.</summary>
     public long Follows { get; } = followsOn ? entries[0].Seq - 1 : 0;
 
     /// <inheritdoc />
     public override int Rows => Entries.Count;
-
-    /// <summary>Adds the next events, unless the commit has begun.</summary>
-    public bool TryAppend(Func<IEnumerable<JournalEntry>> more)
-    {
-        lock (_entries)
-        {
-            if (!_isSealed) _entries.AddRange(more());
-            return !_isSealed;
-        }
-    }
-
-    public override void Seal()
-    {
-        lock (_entries) _isSealed = true;
-    }
 
     /// <summary>Another owner has written in its place.</summary>
     public void Conflicts() =>

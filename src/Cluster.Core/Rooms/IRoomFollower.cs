@@ -1,7 +1,9 @@
+using ActorCluster.Entities;
+
 namespace ActorCluster.Rooms;
 
 /// <summary>Somebody on this node who follows a room.</summary>
-internal interface IRoomFollower
+internal interface IRoomFollower : IRelaySubscriber
 {
     /// <summary>Whose connection it is; null for a program.</summary>
     string? User => null;
@@ -11,6 +13,8 @@ internal interface IRoomFollower
 
     /// <summary>The room has news, or its stream became readable. Called under no lock of the room; other followers wait behind it.</summary>
     void RoomChanged(RoomRelay relay);
+
+    void IRelaySubscriber.Changed(IEntityListener relay) => RoomChanged((RoomRelay)relay);
 
     /// <summary>A member writes something.</summary>
     void Typing(string user)

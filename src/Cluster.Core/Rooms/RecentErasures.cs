@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using ActorCluster.Entities;
 
 namespace ActorCluster.Rooms;
 
@@ -36,7 +37,7 @@ internal sealed class RecentErasures
         _ => false,
     };
 
-    public bool ConcernAny(IReadOnlyList<RoomItem> items) => !Volatile.Read(ref _erasedAt).IsEmpty && items.Any(Concern);
+    public bool ConcernAny(IReadOnlyList<EntityItem> items) => !Volatile.Read(ref _erasedAt).IsEmpty && items.Cast<RoomItem>().Any(Concern);
 
     private bool Has(string user) => Volatile.Read(ref _erasedAt).ContainsKey(user);
 }

@@ -20,7 +20,7 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     /// <remarks>A conversation has messages from before the membership only if an earlier owner of the id was erased.</remarks>
     public static RoomAccess Of(OwnRoom own) => RoomKey.KindOf(own.Room) switch
     {
-        RoomKind.Conference => default,
+        var kind when RoomTraits.Of(kind).HasAttendance => default,
         RoomKind.Direct => new(own.Since, own.Since, own.Head),
         var kind => new(own.Since, FirstOf(kind, own.Since), own.Head),
     };

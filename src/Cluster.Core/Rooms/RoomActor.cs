@@ -1,279 +1,189 @@
 using ActorCluster.Entities;
+using ActorCluster.Persistence;
 using Akka.Actor;
-using Akka.Cluster.Sharding;
 using Akka.Event;
+using Akka.Persistence;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>The owner of a room: writes what <see cref="RoomMemory"/> decides, and only then answers and tells others.</summary>
-/// <remarks>
-/// It decides on while it writes, so that a busy room's events share a commit. Each answer waits until all that it may rest on is written. Its rows
-/// are those of Akka.Persistence, but it is no persistent actor: that costs six more messages for each write, and three queries for each
-/// room that wakes.
-/// </remarks>
-internal abstract partial class RoomActor : UntypedActor
+/// <summary>The actor of a room: carries out what <see cref="RoomMemory"/> decides, with the rows that change beside its events.</summary>
+internal abstract class RoomActor : EntityActor
 {
-    private const int PendingMax = 16_384;
-
-    private readonly string _room;
-    private readonly string _id;
     private readonly RoomOwnerSetup _setup;
     private readonly RoomJournal _journal;
-    private readonly int _since;
     private readonly RoomMemory _memory;
-    private readonly Queue<PendingReply> _pending = new();
-    private readonly EntityOutbox _outbox;
     private readonly ConversationNotices? _conversation;
-    private List<PendingReply> _unsure = [];
-    private List<PendingReply> _comparing = [];
-    private CallSpans? _spans;
-    private int _members;
-    private EntityFailure? _leaving;
-    private bool _isStopping;
-    private bool _isSettling;
+    private MessageLookups? _lookups;
+    private int _committedMembers;
+    private long _retiredAt;
 
     /// <param name="room">Its key.</param>
     /// <param name="setup">What all rooms of this node share.</param>
     /// <param name="rules">Those of its kind, empty.</param>
     protected RoomActor(string room, RoomOwnerSetup setup, IRoomRules rules)
+        : this(room, setup, new RoomMemory(rules))
     {
-        (_room, _id, _setup, _journal, _since) = (room, RoomJournal.IdOf(room), setup, setup.Journal, setup.Journal.Losses);
-        _outbox = new EntityOutbox(room, Context, setup.Post, setup.Time);
-        _memory = new RoomMemory(rules);
-        _conversation = ConversationNotices.Of(room, setup, _store);
     }
 
-    private string Called => RoomKey.Describe(_room, asBeginning: true);
+    private RoomActor(string room, RoomOwnerSetup setup, RoomMemory memory)
+        : base(room, RoomJournal.IdOf(room), setup.Entities, memory)
+    {
+        _setup = setup;
+        _journal = setup.Journal;
+        _memory = memory;
+        _conversation = ConversationNotices.Of(room, setup, JournalStore.Of(Context.System));
+    }
 
-    private long NowUnixMs => _setup.Time.GetUtcNow().ToUnixTimeMilliseconds();
+    protected sealed override string Description => RoomKey.Describe(Key, asBeginning: true);
 
-    /// <summary>The store may have lost what this room knows of it.</summary>
-    private bool IsOutdated => _since != _journal.Losses;
+    protected sealed override int Count => _committedMembers;
 
-    protected sealed override void OnReceive(object message)
+    protected override void Serve(object message, IActorRef sender)
     {
         switch (message)
         {
-            case LocateEntity locate:
-                if (_setup.Post.Self is { } node) Sender.Tell(new EntityLocated(locate.Room), node);
-                return;
-            case RoomLoad load:
-                Recover(load);
-                break;
-            case not StopEntity when _waiting is not null:
-                AwaitRecovery(message);
-                return;
-            default:
-                OnCommand(message, Sender);
-                break;
-        }
-        WriteWhatWaits();
-        _outbox.Flush();
-    }
-
-    protected override void PostStop()
-    {
-        _stopped.Cancel();
-        _outbox.Close();
-    }
-
-    /// <summary>Called once the room is recovered, or has failed to.</summary>
-    protected virtual void OnCommand(object message, IActorRef sender)
-    {
-        if (message is IEntityMessage && _leaving is null && IsOutdated) Restart();
-        switch (message)
-        {
-            case RoomCall { Command: ChangeCommand or SayCommand { Files.Count: > 0 } } change when _leaving is null:
-                Enqueue(change, sender);
+            case RoomCall call when MessageLookups.IsNeeded(call.Command):
+                LookUp(call, sender);
                 break;
             case RoomCall call:
                 Take(call, sender);
                 break;
-            case Written:
-                Committed();
+            case MessageLookups.Found found:
+                Take(found);
                 break;
-            case EntityCallBundle bundle:
-                foreach (var call in bundle.Calls) OnCommand(call, sender);
+            case RoomQuestion question when Admit(question, sender):
+                ReplyAfterConfirmation(sender, new EntityAnswer(question.Number, _memory.Standing(question.User, question.WithState)));
                 break;
-            case Found found:
-                Change(found);
+            case RoomTyping typing when _memory.MayType(typing.User):
+                Outbox.Broadcast(typing);
                 break;
-            case RoomTyping typing when _leaving is null && _memory.MayType(typing.User):
-                _outbox.Broadcast(typing);
+            case SaveSnapshotSuccess { Metadata.SequenceNr: var seq } when seq / SnapshotRule.TailMax > _retiredAt / SnapshotRule.TailMax:
+                Retire(seq);
                 break;
-            case RoomQuestion question when Hindrance is { } why:
-                Answer(sender, new EntityAnswer(question.Number, null, null, why));
+            case Retired { UpTo: > 0 } retired:
+                DeleteMessages(retired.UpTo);
                 break;
-            case RoomQuestion question:
-                var standing = _memory.Standing(question.User, question.WithState);
-                AnswerOnceSure(new PendingReply(_memory.Head, sender, new EntityAnswer(question.Number, null, standing)));
-                break;
-            case EntitySubscribe { Stop: true }:
-                _outbox.Unsubscribe(sender);
-                break;
-            case Terminated gone: // Each push to a node that is no more would try to connect to it.
-                _outbox.Unsubscribe(gone.ActorRef);
-                break;
-            case EntitySubscribe when _leaving is null:
-                _outbox.Subscribe(sender, new EntitySubscribed(_room, _committed, _members));
-                break;
-            case Highest highest:
-                Compare(highest);
-                break;
-            case StopEntity:
-                _isSettling |= _leaving is null && !IsOutdated && _waiting is null;
-                _leaving ??= Moved;
-                _isStopping = true;
-                if (!IsWriting) Stop();
+            default:
+                base.Serve(message, sender);
                 break;
         }
     }
 
-    private static EntityFailure FailureOf(Exception ofStore)
+    protected override void OnRecovered()
     {
-        var failure = HostException.OfStore(ofStore);
-        return new EntityFailure(failure.Kind, failure.Message);
+        _committedMembers = _memory.Members;
+        _retiredAt = SnapshotSeq;
+
+        // Most rooms save their snapshot when they stop. Events that are too old are left to RoomExpiry, which needs no query here.
+        if (_setup.Retention.Rows > 0 && SnapshotSeq > _setup.Retention.Rows) Retire(SnapshotSeq);
+    }
+
+    protected sealed override void OnCommitted(JournalEvent stored, long seq)
+    {
+        var committed = (StoredEvent)stored;
+        _committedMembers = committed.Members!.Value;
+        foreach (var change in committed.Changes)
+        {
+            if (change.User.Length > 0 && change.User != committed.Event.User) _setup.Notice(change.User);
+            foreach (var user in change.Affected ?? []) _setup.Notice(user);
+        }
+
+        _conversation?.Committed(committed, seq);
+        if (committed.Dropped.Count > 0) _journal.Files.Drop(committed.Dropped);
+        _lookups?.ReadNext(seq);
+    }
+
+    protected sealed override void OnRejecting(EntityFailure why)
+    {
+        while (_lookups is not null && _lookups.TryTake(out var next)) Outbox.Answer(next.Caller, EntityAnswer.Failed(next.Call.Number, why));
     }
 
     /// <summary>Lets the room do something of its own accord.</summary>
     protected void Act(RoomCommand command)
     {
-        if (_leaving is null && IsOutdated) Restart();
-        if (_leaving is not null) return;
-        var now = NowUnixMs;
-        if (_memory.Act(command, now) is { } stored) Write(stored, now);
+        if (IsServing() && _memory.Act(command, NowUnixMs) is { } stored) Write(WithRows(stored, _memory.Head, message: null));
     }
 
-    /// <summary>Why nothing is taken in now. A write that fails would end the room: while the store is away it begins none, and serves as soon as the store is back.</summary>
-    private EntityFailure? Hindrance =>
-        _leaving is not null ? _leaving
-        : _journal.IsAway() ? new EntityFailure(HostFailure.StoreUnavailable, "The database is unavailable.")
-        : _pending.Count + _unsure.Count + _comparing.Count >= PendingMax
-            ? new EntityFailure(HostFailure.Busy, $"{Called} has {PendingMax} unanswered calls. Repeat it later.")
-        : null;
-
-    private EntityFailure Moved => new(HostFailure.Unavailable, $"{Called} is moving.");
-
-    /// <param name="call">What is asked.</param>
-    /// <param name="asker">Who waits for the answer.</param>
-    /// <param name="message">With a change: the message's row.</param>
-    private void Take(RoomCall call, IActorRef asker, StoredEvent? message = null)
+    private void LookUp(RoomCall call, IActorRef caller)
     {
-        if (call.Trace.Length > 0) (_spans ??= new()).Begin(asker, call);
-        if (_leaving is null && IsOutdated) Restart();
-        if (Hindrance is { } refusal)
+        _lookups ??= new MessageLookups(Key, _journal, Self);
+        if (_lookups.TryAdd(call, caller))
         {
-            Answer(asker, new EntityAnswer(call.Number, null, null, refusal));
+            _lookups.ReadNext(LastSequenceNr);
             return;
         }
-        var now = NowUnixMs;
-        var turn = _memory.Take(call.Command, call.Id, call.After, now);
-        _conversation?.Decided(call.Command, _memory.Head);
-        var pending = new PendingReply(_memory.Head, asker, new EntityAnswer(call.Number, turn.Reply, null, turn.Failure));
-        if (turn.Stored is { } stored)
-        {
-            _pending.Enqueue(pending with { WritesText = stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent or BlockedEvent });
-            if (turn.Several is null) Write(stored, now, message);
-            else foreach (var each in turn.Several) Write(each, now);
-        }
-        else if (turn.IsSure) AnswerOnceWritten(pending);
-        else AnswerOnceSure(turn.Failure?.Kind == HostFailure.OutOfOrder ? pending with { Early = call } : pending);
+
+        var text = $"{Description} has {MessageLookups.WaitingMax} changes of messages to make. Repeat it later.";
+        Outbox.Answer(caller, EntityAnswer.Failed(call.Number, new EntityFailure(HostFailure.Busy, text)));
     }
 
-    /// <summary>Answers once all that was decided before is written.</summary>
-    private void AnswerOnceWritten(PendingReply pending)
+    private void Take(MessageLookups.Found found)
     {
-        if (pending.Seq <= _committed) Answer(pending.Asker, pending.Answer);
-        else _pending.Enqueue(pending);
-    }
-
-    /// <summary>Another node may have taken the room over without this one's knowing: memory is believed only once the journal's newest event, read after the question, is known here.</summary>
-    private void AnswerOnceSure(PendingReply pending)
-    {
-        _unsure.Add(pending);
-        if (_comparing.Count == 0) AskHighest();
-    }
-
-    private void AskHighest()
-    {
-        (_comparing, _unsure) = (_unsure, _comparing);
-        var (committed, snapshot) = (_committed, _snapshotSeq); // Both may overtake the answer.
-        _journal.HighestAsync(_room).PipeTo(Self, Self, seq => new Highest(committed, snapshot, seq, null), cause => new Highest(committed, snapshot, 0, cause));
-    }
-
-    private void Compare(Highest read)
-    {
-        if (_leaving is not null) return; // All have been told.
-        if (read.Cause is not null)
+        if (_lookups is null || !_lookups.TryTake(out var next)) return;
+        if (found.Cause is { } cause)
         {
-            var away = FailureOf(read.Cause);
-            foreach (var pending in _comparing) Answer(pending.Asker, pending.Answer with { Reply = null, Standing = null, Failure = away });
-        }
-        else if (read.Seq < read.Snapshot)
-        {
-            // The next life would read the same snapshot: to say so ends the matter, to begin anew would never.
-            Leave(new EntityFailure(
-                HostFailure.Faulted, $"{Called} has a snapshot of event {read.Snapshot}, but its journal ends at {read.Seq}: the database has lost events."));
-            Context.GetLogger().Error("{0}", _leaving!.Text);
-            return;
-        }
-        else if (read.Seq < read.Committed || read.Seq > _memory.Head)
-        {
-            Restart();
-            return;
+            Outbox.Answer(next.Caller, EntityAnswer.Failed(next.Call.Number, EntityFailure.OfStore(cause)));
         }
         else
         {
-            // An event that is being written here may as well be another owner's: then the write fails, and nobody is answered.
-            foreach (var pending in _comparing) AnswerOnceWritten(pending with { Seq = Math.Max(pending.Seq, read.Seq), Answer = Current(pending) });
+            Take(next.Call with { Command = found.Command }, next.Caller, found.Message);
+            _lookups.DecidedAt = _memory.Head;
         }
-        _comparing.Clear();
-        if (_unsure.Count > 0) AskHighest();
+
+        _lookups.ReadNext(LastSequenceNr);
     }
 
-    /// <summary>A caller gives up a call that is out of order if the one before it has its answer, so that must still be true when it is said.</summary>
-    private EntityAnswer Current(PendingReply pending) => pending.Early is { } call && !_memory.IsEarly(call.Id, call.After)
-        ? pending.Answer with { Failure = new EntityFailure(HostFailure.Unavailable, $"{Called} got the command before the one that it follows.") }
-        : pending.Answer;
-
-    private void Restart() => Leave(Moved);
-
-    /// <summary>Tells everybody who waits why there is no answer, after the shard: what they repeat at once must find the next life of this room.</summary>
-    private void Leave(EntityFailure why)
+    /// <param name="call">What is asked.</param>
+    /// <param name="caller">Waits for the answer.</param>
+    /// <param name="message">With a change: the message's row.</param>
+    private void Take(RoomCall call, IActorRef caller, StoredEvent? message = null)
     {
-        _leaving = why;
-        Context.Parent.Tell(new Passivate(StopEntity.Instance));
-        Self.Tell(StopEntity.Instance); // Behind what waits, which is told to come again.
-        Refuse([.. _pending, .. _comparing, .. _unsure], why);
-        _pending.Clear();
+        if (!Admit(call, caller)) return;
+        var turn = _memory.Take(call.Command, call.Id, call.After, NowUnixMs);
+        _conversation?.Decided(call.Command, _memory.Head);
+        var answer = new EntityAnswer(call.Number, turn.Reply, turn.Failure);
+        if (turn.Stored is { } stored)
+        {
+            if (turn.Several is null) Write(WithRows(stored, _memory.Head, message));
+            else foreach (var each in turn.Several) Write(WithRows(each, _memory.Head, message: null));
+            ReplyAfterCommit(caller, answer, writesText: stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent or BlockedEvent);
+        }
+        else if (turn.IsSure)
+        {
+            ReplyAfterCommit(caller, answer);
+        }
+        else
+        {
+            ReplyAfterConfirmation(caller, answer, call);
+        }
     }
 
-    private void Stop()
+    /// <summary>A changed message's own row is rewritten, so that old pages and later backups lack its former text.</summary>
+    private StoredEvent WithRows(StoredEvent stored, long seq, StoredEvent? message)
     {
-        Refuse([.. _comparing, .. _unsure], _leaving!);
-        ServeWhatWaited();
-        // The next owner is to have little to read.
-        if (_isSettling && SnapshotRule.IsWorthwhile(_memory.Head - _snapshotSeq, _memory.Size)) Save(_memory.Head, _memory.Save(NowUnixMs));
-        Context.Stop(Self);
+        if (stored.Event is ChangedEvent changed && message is { Event: SaidEvent said })
+        {
+            var now = message with { Event = changed.Apply(said, seq), Mark = changed.RemovesText ? 0 : message.Mark };
+            var rewrite = _journal.Rows.Rewrite(Key, changed.Of, now);
+            return changed is DeletedEvent && said.Files.Count > 0
+                ? stored with { Beside = [rewrite, _journal.Files.Delete(Key, changed.Of)], Dropped = said.Files }
+                : stored with { Beside = [rewrite] };
+        }
+
+        var rows = _journal.Rows.With(Key, stored, seq);
+        return stored.Event is SaidEvent { Files: { Count: > 0 } files } ? stored with { Beside = [_journal.Files.Say(Key, seq, files), .. rows] }
+            : rows.Count > 0 ? stored with { Beside = rows }
+            : stored;
     }
 
-    private void Refuse(PendingReply[] replies, EntityFailure why)
+    /// <summary>Looks for old events that a saved snapshot holds. After a failure, a later snapshot makes up for it.</summary>
+    private void Retire(long snapshot)
     {
-        foreach (var pending in replies) Answer(pending.Asker, new EntityAnswer(pending.Answer.Number, null, null, why));
-        RefuseChanges(why);
-        _comparing.Clear();
-        _unsure.Clear();
+        _retiredAt = snapshot;
+        if (!_setup.Retention.IsSet) return;
+        _journal.RetiredAsync(Key, snapshot, _setup.Retention, _setup.Entities.Time.GetUtcNow())
+            .PipeTo(Self, Self, upTo => new Retired(upTo), _ => new Retired(0));
     }
 
-    private void Answer(IActorRef asker, EntityAnswer answer)
-    {
-        _outbox.Answer(asker, answer);
-        _spans?.End(asker, answer);
-    }
-
-    /// <summary>An answer that waits for event <paramref name="Seq"/> to be written.</summary>
-    private readonly record struct PendingReply(long Seq, IActorRef Asker, EntityAnswer Answer, bool WritesText = false, RoomCall? Early = null);
-
-    /// <summary>The journal's newest event, and this room's when the question was put.</summary>
-    private sealed record Highest(long Committed, long Snapshot, long Seq, Exception? Cause) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
+    private sealed record Retired(long UpTo) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
 }

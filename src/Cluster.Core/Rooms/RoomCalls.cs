@@ -7,8 +7,6 @@ namespace ActorCluster.Rooms;
 /// <summary>Reads and follows rooms for code in this process.</summary>
 internal sealed class RoomCalls(IRoomHost host) : IDisposable
 {
-    private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMilliseconds(250);
-
     private readonly Lazy<RoomRelayDriver> _relays = new(() => new RoomRelayDriver(host, static _ => { }));
 
     /// <inheritdoc cref="IRoomHost.StandingAsync" path="/summary" />
@@ -22,28 +20,15 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 1_000);
-        return await Told(host.ReadAsync(room, after, limit), isQuestion: true, cancel).ConfigureAwait(false)
+        return await Told(host.Store.ReadAsync(room, after, limit), isQuestion: true, cancel).ConfigureAwait(false)
             ?? throw new ChatRoomException("The history cannot be read: the database is unavailable.", mayHaveTakenEffect: false, isTransient: true);
     }
 
     /// <summary>What happens in a room behind a sequence, as it happens; null begins now.</summary>
     public async IAsyncEnumerable<RoomItem> FollowAsync(string room, long? after, [EnumeratorCancellation] CancellationToken cancel)
     {
-        while (true)
-        {
-            using var reader = new RelayReader();
-            var relay = _relays.Value.Follow(room, reader);
-            try
-            {
-                await foreach (var item in reader.ReadAsync(relay, after, cancel).ConfigureAwait(false)) yield return item;
-            }
-            finally
-            {
-                relay.Remove(reader);
-            }
-
-            if ((reader.Cursor ?? after) is { } cursor) after = await RewindAsync(room, cursor, reader.At, cancel).ConfigureAwait(false);
-        }
+        using var reader = new RelayReader<RoomItem>(_relays.Value, room, after);
+        await foreach (var item in reader.ReadAsync(cancel).ConfigureAwait(false)) yield return item;
     }
 
     public void Dispose()
@@ -52,11 +37,8 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
     }
 
     /// <summary>A failure as the public API reports it.</summary>
-    internal static ChatRoomException ForPrograms(HostException failure, bool isQuestion)
-    {
-        var isUndone = isQuestion || failure.Kind is HostFailure.Busy or HostFailure.OutOfOrder or HostFailure.NotHosted or HostFailure.NotStarted;
-        return new ChatRoomException(failure.Message, !isUndone, failure.IsRetryable, failure);
-    }
+    internal static ChatRoomException ForPrograms(HostException failure, bool isQuestion) =>
+        new ChatRoomException(failure.Message, !isQuestion && failure.MayHaveTakenEffect, failure.IsRetryable, failure);
 
     /// <summary>Waits for an answer and tells a failure as programs know it.</summary>
     internal static async Task<T> Told<T>(Task<T> answer, bool isQuestion, CancellationToken cancel)
@@ -68,23 +50,6 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         catch (HostException e)
         {
             throw ForPrograms(e, isQuestion);
-        }
-    }
-
-    /// <summary>The store went back: returns the newest item that a reader has seen and that is still there.</summary>
-    private async Task<long> RewindAsync(string room, long after, long at, CancellationToken cancel)
-    {
-        for (; ; await Task.Delay(AskAgainAfter, cancel).ConfigureAwait(false))
-        {
-            try
-            {
-                var standing = await host.StandingAsync(room, "").WaitAsync(cancel).ConfigureAwait(false);
-                return await _relays.Value.SharedAsync(room, after, at, standing with { ReadsFrom = 1 }).ConfigureAwait(false);
-            }
-            catch (HostException failure) when (failure.IsRetryable)
-            {
-                // The stream waits for the store, as it does at any other time.
-            }
         }
     }
 }

@@ -8,45 +8,37 @@ using ActorCluster.Storage;
 namespace ActorCluster.Rooms;
 
 /// <summary>Reads the rooms' rows straight from the journal's table. Thread-safe.</summary>
-internal sealed class RoomJournal : IDisposable
+internal sealed class RoomJournal : EntityJournal, IDisposable
 {
     /// <summary>Begins the ids of the rooms in which nodes check themselves. No user can name one.</summary>
     public const string ProbePrefix = "room/\u0001";
 
     private const int RetiredMax = 2 * SnapshotRule.TailMax; // More than comes until the room looks again.
 
-    private readonly StoreReader _reader;
     private readonly string _read;
     private readonly string _some;
-    private readonly string _highest;
     private readonly string _ages;
-    private int _losses;
 
     /// <param name="store">Where they are.</param>
     /// <param name="age">No read returns older events; zero for any age.</param>
     /// <param name="clock">Tells the age; the system's by default.</param>
     public RoomJournal(StoreAddress store, TimeSpan age = default, TimeProvider? clock = null)
+        : base(store)
     {
         clock ??= TimeProvider.System;
         OldestTicks = () => age > TimeSpan.Zero ? (clock.GetUtcNow() - age).UtcTicks : 0;
-        Store = store;
-        Health = store.Health;
-        Snapshots = new SnapshotRows(store);
-        _reader = new StoreReader(store);
-        Loader = new RoomLoader(store);
         Rows = new RoomRows(store);
-        Lists = new OwnRooms(store, _reader, OldestTicks);
+        Lists = new OwnRooms(store, Reader, OldestTicks);
         Files = new FileStore(store, OldestTicks);
-        Catalog = new RoomCatalog(store, _reader);
-        Names = new DisplayNames(store, _reader);
-        Conversations = new Conversations(store, _reader);
-        Unread = new UnreadCounts(store, _reader, OldestTicks);
+        Catalog = new RoomCatalog(store, Reader);
+        Names = new DisplayNames(store, Reader);
+        Conversations = new Conversations(store, Reader);
+        Unread = new UnreadCounts(store, Reader, OldestTicks);
         Mentions = new UserMentions(store, OldestTicks, clock);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
         _read = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND sequence_number > @after AND {kept} ORDER BY sequence_number LIMIT @limit";
         _some = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND {kept} AND sequence_number IN ";
-        _highest = $"SELECT sequence_number FROM {table} WHERE persistence_id = @id ORDER BY sequence_number DESC LIMIT 1";
         _ages = $"""
             SELECT sequence_number, created FROM {table}
             WHERE persistence_id = @id AND sequence_number <= @upTo AND {RoomSchema.IsFed(store)}
@@ -56,14 +48,6 @@ internal sealed class RoomJournal : IDisposable
 
     /// <summary>When the oldest event that may be read was written.</summary>
     public Func<long> OldestTicks { get; }
-
-    public StoreAddress Store { get; }
-
-    public StoreHealth Health { get; }
-
-    public SnapshotRows Snapshots { get; }
-
-    public RoomLoader Loader { get; }
 
     /// <summary>What else is written with events.</summary>
     public RoomRows Rows { get; }
@@ -84,36 +68,11 @@ internal sealed class RoomJournal : IDisposable
 
     public UserMentions Mentions { get; }
 
-    /// <summary>How often the store went back, as far as this node knows; rooms that knew it before begin anew.</summary>
-    public int Losses => Volatile.Read(ref _losses);
+    /// <summary>The persistence id of a room.</summary>
+    public static string IdOf(string room) => RoomTraits.Of(room).IdPrefix + RoomKey.NameOf(room);
 
-    /// <summary>Whether this node misses the store.</summary>
-    public Func<bool> IsAway { get; set; } = static () => false;
-
-    /// <summary>Under which a room's events are kept.</summary>
-    public static string IdOf(string room) => RoomKey.KindOf(room) switch
-    {
-        RoomKind.Conference => "conference/" + ConferenceKey.NameOf(room),
-        RoomKind.Private => "private/" + RoomKey.NameOf(room),
-        RoomKind.Direct => "direct/" + RoomKey.NameOf(room),
-        _ => "room/" + room,
-    };
-
-    /// <summary>The room whose events are kept under an id.</summary>
-    public static string RoomOf(string id)
-    {
-        var name = id[(id.IndexOf('/', StringComparison.Ordinal) + 1)..];
-        return id[0] switch
-        {
-            'c' => ConferenceKey.Of(name),
-            'p' => RoomKey.Private(name),
-            'd' => RoomKey.DirectOf(name),
-            _ => name,
-        };
-    }
-
-    /// <summary>To be called when the store may have lost commits, as after a fail-over of the database: all rooms of this node read it anew.</summary>
-    public void WentBack() => Interlocked.Increment(ref _losses);
+    /// <summary>The room of a persistence id.</summary>
+    public static string RoomOf(string id) => RoomTraits.OfId(id).KeyOf(id[(id.IndexOf('/', StringComparison.Ordinal) + 1)..]);
 
     /// <summary>Events behind a sequence, in order.</summary>
     /// <exception cref="DbException">The store does not answer.</exception>
@@ -134,12 +93,6 @@ internal sealed class RoomJournal : IDisposable
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
     public async Task<StoredEvent?> FindAsync(string room, long seq) => (await SomeAsync(room, [seq]).ConfigureAwait(false)) is [var row] ? row.Stored : null;
 
-    /// <summary>Sequence of a room's newest event, 0 for none.</summary>
-    /// <exception cref="DbException">The store does not answer.</exception>
-    public Task<long> HighestAsync(string room) => _reader.RunAsync(
-        new StoreStatement(_highest, ("id", IdOf(room))),
-        async reader => await reader.ReadAsync().ConfigureAwait(false) ? reader.GetInt64(0) : 0);
-
     /// <summary>Up to which event a room's history may go, a slice at a time; 0 for none.</summary>
     /// <param name="room">The room.</param>
     /// <param name="snapshot">A snapshot holds all up to this event.</param>
@@ -155,7 +108,7 @@ internal sealed class RoomJournal : IDisposable
 
     public void Dispose() => Files.Dispose();
 
-    private Task<long> RetiredAsync(string room, long snapshot, EventRetention retention, DateTimeOffset now, int limit) => _reader.RunAsync(
+    private Task<long> RetiredAsync(string room, long snapshot, EventRetention retention, DateTimeOffset now, int limit) => Reader.RunAsync(
         new StoreStatement(_ages, ("id", IdOf(room)), ("upTo", snapshot), ("limit", limit)),
         async reader =>
         {
@@ -168,6 +121,6 @@ internal sealed class RoomJournal : IDisposable
         RowsAsync($"{_some}({string.Join(',', seqs.Select(seq => seq.ToString(CultureInfo.InvariantCulture)))})", ("id", IdOf(room)));
 
     private Task<List<(long Seq, StoredEvent Stored)>> RowsAsync(string sql, params (string Name, object Value)[] values) =>
-        _reader.ReadAsync(new StoreStatement(sql, [.. values, ("oldest", OldestTicks())]), row =>
+        Reader.ReadAsync(new StoreStatement(sql, [.. values, ("oldest", OldestTicks())]), row =>
             (row.GetInt64(0), RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
 }

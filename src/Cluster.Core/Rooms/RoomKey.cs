@@ -8,24 +8,16 @@ internal static class RoomKey
     /// <summary>Separates the two users in the key of a conversation.</summary>
     public const char Between = '\u0001';
 
-    private const char PrivateMark = '\u0003';
-    private const char DirectMark = '\u0004';
+    public static RoomKind KindOf(string key) => RoomTraits.Of(key).Kind;
 
-    public static RoomKind KindOf(string key) => key.Length == 0 ? RoomKind.Public : key[0] switch
-    {
-        PrivateMark => RoomKind.Private,
-        DirectMark => RoomKind.Direct,
-        _ when ConferenceKey.Is(key) => RoomKind.Conference,
-        _ => RoomKind.Public,
-    };
-
-    public static string Private(string id) => PrivateMark + id;
+    public static string Private(string id) => RoomTraits.Of(RoomKind.Private).KeyOf(id);
 
     /// <summary>The same for both.</summary>
-    public static string Direct(string one, string other) => string.CompareOrdinal(one, other) <= 0 ? $"{DirectMark}{one}{Between}{other}" : $"{DirectMark}{other}{Between}{one}";
+    public static string Direct(string one, string other) =>
+        DirectOf(string.CompareOrdinal(one, other) <= 0 ? $"{one}{Between}{other}" : $"{other}{Between}{one}");
 
     /// <summary>From what <see cref="NameOf"/> gave.</summary>
-    public static string DirectOf(string name) => DirectMark + name;
+    public static string DirectOf(string name) => RoomTraits.Of(RoomKind.Direct).KeyOf(name);
 
     /// <summary>The key without its mark.</summary>
     public static string NameOf(string key) => KindOf(key) == RoomKind.Public ? key : key[1..];
@@ -42,13 +34,8 @@ internal static class RoomKey
     /// <summary>For messages to people: "room raku", "conference standup"; at the beginning of a sentence with a capital.</summary>
     public static string Describe(string key, bool asBeginning = false)
     {
-        var words = KindOf(key) switch
-        {
-            RoomKind.Private => "this private room",
-            RoomKind.Direct => "this conversation",
-            RoomKind.Conference => $"conference {ConferenceKey.NameOf(key)}",
-            _ => $"room {key}",
-        };
+        var traits = RoomTraits.Of(key);
+        var words = traits.HasPublicName ? $"{traits.Noun} {NameOf(key)}" : $"this {traits.Noun}";
         return asBeginning ? char.ToUpperInvariant(words[0]) + words[1..] : words;
     }
 }

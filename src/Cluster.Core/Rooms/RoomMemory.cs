@@ -1,5 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Rooms;
 
@@ -17,7 +18,7 @@ internal readonly record struct RoomTurn(StoredEvent? Stored, RoomReply? Reply, 
 /// <summary>What a room's owner holds in memory: the room, the commands that it has executed, and how far both are. Knows no actor, clock or store.</summary>
 /// <remarks>Not thread-safe. It runs ahead of the journal: whoever uses it answers nobody before <see cref="Head"/> as of that turn is written.</remarks>
 /// <param name="rules">Of the room, empty.</param>
-internal sealed class RoomMemory(IRoomRules rules)
+internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
 {
     private readonly IRoomRules _room = rules;
     private readonly CommandWindow _window = new();
@@ -42,8 +43,13 @@ internal sealed class RoomMemory(IRoomRules rules)
             : turn;
     }
 
-    /// <summary>Whether a command would be out of order now.</summary>
-    public bool IsEarly(CommandId id, long after) => after > 0 && !_window.HasHandled(id.Client, after);
+    public bool IsEarly(CommandId id, long after) => _window.IsEarly(id, after);
+
+    void IEntityMemory.Replay(object stored, long seq) => Replay(stored as StoredEvent ?? throw JournalEvent.Unknown(stored), seq);
+
+    void IEntityMemory.Restore(object snapshot, long seq) => Restore(snapshot as RoomSnapshot ?? throw JournalEvent.Unknown(snapshot), seq);
+
+    IReplacesOlder IEntityMemory.Save(long nowUnixMs) => Save(nowUnixMs);
 
     private RoomTurn Decide(RoomCommand command, CommandId id, long after, long nowUnixMs)
     {
@@ -55,8 +61,8 @@ internal sealed class RoomMemory(IRoomRules rules)
             case CommandKnowledge.Repeat:
                 // Whether he is still a member must be sure: it opens the room's stream to him.
                 return command is JoinCommand or CreateCommand
-                    ? new RoomTurn(null, new RoomReply(RoomRefusal.None, executed.Seq, executed.Members) { Since = _room.JoinedSeq(command.User) })
-                    : new RoomTurn(null, new RoomReply(RoomRefusal.None, executed.Seq, executed.Members), IsSure: true);
+                    ? new RoomTurn(null, new RoomReply(RoomRefusal.None, executed.Seq, executed.Count) { Since = _room.JoinedSeq(command.User) })
+                    : new RoomTurn(null, new RoomReply(RoomRefusal.None, executed.Seq, executed.Count), IsSure: true);
             case CommandKnowledge.TooOld:
                 return TooOld(id);
             case CommandKnowledge.Overtaken:
@@ -169,5 +175,5 @@ internal sealed class RoomMemory(IRoomRules rules)
         return changes;
     }
 
-    private static RoomTurn TooOld(CommandId id) => new(null, null, new EntityFailure(HostFailure.TooOld, $"Whether command {id.Sequence} was executed is forgotten; it never will be now."));
+    private static RoomTurn TooOld(CommandId id) => new(null, null, CommandWindow.TooOld(id));
 }

@@ -1,3 +1,5 @@
+using ActorCluster.Entities;
+
 namespace ActorCluster.Rooms;
 
 /// <summary>What a room says of a user.</summary>
@@ -5,7 +7,7 @@ namespace ActorCluster.Rooms;
 /// <param name="Head">Newest committed sequence.</param>
 /// <param name="Members">How many there are.</param>
 /// <param name="State">What the user may know of the room's state, if that was asked for; null for nothing.</param>
-internal sealed record RoomStanding(long JoinedSeq, long Head, int Members, IRoomState? State = null)
+internal sealed record RoomStanding(long JoinedSeq, long Head, int Members, IRoomState? State = null) : ISized
 {
     /// <summary>Sequence of the first event that he may read.</summary>
     public long ReadsFrom { get; init; } = 1;
@@ -21,4 +23,9 @@ internal sealed record RoomStanding(long JoinedSeq, long Head, int Members, IRoo
 
     /// <summary>Nobody speaks there.</summary>
     public bool IsClosed { get; init; }
+
+    public StreamBounds Bounds => new(ReadsFrom, Head, HeadAt);
+
+    /// <summary>With a room's state, whose size is not known here, it travels alone.</summary>
+    int ISized.Size => State is null ? FrameBudget.OfText(0) : FrameBudget.Bytes;
 }

@@ -6,8 +6,8 @@ using Google.Protobuf;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Bytes of all that rooms say and keep, by <c>rooms.proto</c>.</summary>
-internal static partial class RoomWire
+/// <summary>The stored events and snapshots of rooms, by <c>rooms.proto</c>.</summary>
+internal static class RoomWire
 {
     public const string Message = "room.message.v1";
     public const string Edited = "room.edited.v1";
@@ -25,17 +25,7 @@ internal static partial class RoomWire
             typeof(StoredEvent), [.. RoomCodecs.All.EventManifests],
             stored => ManifestOf(((StoredEvent)stored).Event), stored => ToWire((StoredEvent)stored).ToByteArray(), ReadEvent),
         WireType.Of<RoomSnapshot, Wire.RoomSnapshot>(Snapshot, Wire.RoomSnapshot.Parser, ToWire, From),
-        WireType.Of<RoomCall, Wire.RoomCall>("room.call.v1", Wire.RoomCall.Parser, ToWire, From),
-        WireType.Of<EntityCallBundle, Wire.RoomCallBundle>("room.calls.v1", Wire.RoomCallBundle.Parser, ToWire, From),
-        WireType.Of<RoomQuestion, Wire.RoomQuestion>("room.question.v1", Wire.RoomQuestion.Parser, ToWire, From),
-        WireType.Of<EntitySubscribe, Wire.RoomListen>("room.listen.v1", Wire.RoomListen.Parser, ToWire, From),
-        WireType.Of<RoomTyping, Wire.RoomTyping>("room.typing.v1", Wire.RoomTyping.Parser, ToWire, From),
-        WireType.Of<EntitySubscribed, Wire.RoomListening>("room.listening.v1", Wire.RoomListening.Parser, ToWire, From),
-        WireType.Of<EntityAnswers, Wire.RoomAnswers>("room.answers.v1", Wire.RoomAnswers.Parser, ToWire, From),
-        WireType.Of<EntityEvents, Wire.RoomNews>("room.news.v1", Wire.RoomNews.Parser, ToWire, From),
-        WireType.Of<EntityBatch, Wire.RoomMail>("room.mail.v1", Wire.RoomMail.Parser, ToWire, From),
-        WireType.Of<LocateEntity, Wire.RoomNamed>("room.locate.v1", Wire.RoomNamed.Parser, locate => new() { Room = locate.Room }, wire => new(wire.Room)),
-        WireType.Of<EntityLocated, Wire.RoomNamed>("room.here.v1", Wire.RoomNamed.Parser, here => new() { Room = here.Room }, wire => new(wire.Room)),
+        .. LinkWire.Types,
     ];
 
     private static readonly FrozenDictionary<Type, WireType> s_byType = Types.ToFrozenDictionary(type => type.Type);
@@ -56,9 +46,9 @@ internal static partial class RoomWire
         return (WireSerializer.Number, type.ManifestOf(value), type.Write(value));
     }
 
-    private static string ManifestOf(RoomEvent happened) => RoomCodecs.All.Of(happened).Manifest;
+    public static string ManifestOf(RoomEvent happened) => RoomCodecs.All.Of(happened).Manifest;
 
-    private static StoredEvent From(string manifest, Wire.RoomEvent wire) => new(
+    public static StoredEvent From(string manifest, Wire.RoomEvent wire) => new(
         RoomCodecs.All.OfEvent(manifest).Read(wire),
         wire.AtUnixMs,
         new CommandId(Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq),
@@ -83,7 +73,7 @@ internal static partial class RoomWire
         return wire;
     }
 
-    private static Wire.RoomEvent ToWire(RoomEvent happened, long atUnixMs, int? members)
+    public static Wire.RoomEvent ToWire(RoomEvent happened, long atUnixMs, int? members)
     {
         var wire = RoomCodecs.All.Of(happened).Write(happened);
         wire.User = happened.User;
@@ -92,11 +82,11 @@ internal static partial class RoomWire
         return wire;
     }
 
-    private static Wire.NamedState? ToWire(IRoomState? state) => state is not null && RoomCodecs.All.Of(state) is var codec
+    public static Wire.NamedState? ToWire(IRoomState? state) => state is not null && RoomCodecs.All.Of(state) is var codec
         ? new Wire.NamedState { Manifest = codec.Manifest, Content = codec.Write(state) }
         : null;
 
-    private static IRoomState? StateFrom(Wire.NamedState? named, ByteString? unnamed) =>
+    public static IRoomState? StateFrom(Wire.NamedState? named, ByteString? unnamed) =>
         named is not null ? RoomCodecs.All.OfState(named.Manifest).Read(named.Content)
         : unnamed is not null ? RoomCodecs.All.OfState(UnnamedState).Read(unnamed)
         : null;
@@ -170,9 +160,9 @@ internal static partial class RoomWire
         Client(wire.High, wire.Low), wire.LowWater, wire.LastUnixMs,
         [.. wire.Commands.Select((number, i) => new ExecutedCommand(number, wire.Seqs[i], wire.Members[i], wire.Marks.Count > i ? wire.Marks[i] : 0))]);
 
-    private static ClientId Client(ulong high, ulong low) => new(new UInt128(high, low));
+    public static ClientId Client(ulong high, ulong low) => new(new UInt128(high, low));
 
-    private static ulong High(ClientId client) => (ulong)(client.Value >> 64);
+    public static ulong High(ClientId client) => (ulong)(client.Value >> 64);
 
-    private static ulong Low(ClientId client) => (ulong)client.Value;
+    public static ulong Low(ClientId client) => (ulong)client.Value;
 }

@@ -48,10 +48,10 @@ internal static class CoreFeatures
 
         var roomJournal = new RoomJournal(state.Store, options.Retention.JournalAge, state.Clock);
         var limits = RoomSettingsOf(options);
-        var host = new ChatHost(state, limits, roomJournal, state.Clock) { Meters = state.Meters };
+        var host = new ChatHost(state, limits, roomJournal, state.Clock, state.Meters);
         var rooms = new RoomServices(limits, host, host.Owners);
         var chat = new ChatFeature(state, rooms);
-        var presence = new PresenceFeature(state, host);
+        var presence = new PresenceFeature(state, host.Presence);
         var conferences = new ConferencesFeature(state, rooms, host.Tell);
         RegionFeature[] regions = [chat, presence, conferences];
         node.Add(new RoomsFeature(state, rooms, journal.Store, [chat, conferences]));

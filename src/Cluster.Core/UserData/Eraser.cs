@@ -159,7 +159,7 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
     {
         try
         {
-            await host.ErasePresenceAsync(_user).ConfigureAwait(false);
+            await host.Presence.EraseAsync(_user).ConfigureAwait(false);
         }
         catch (HostException failure) when (failure.Kind == HostFailure.NotHosted)
         {

@@ -43,7 +43,7 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
         _response.ContentType = "text/event-stream; charset=utf-8";
         _response.Headers["X-Accel-Buffering"] = "no";
         call.Context.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
-        call.Gateway.Host.Connected(call.Caller.User);
+        call.Gateway.Host.Presence.Connected(call.Caller.User);
         try
         {
             await SendAsync("retry: 1000\n\n").ConfigureAwait(false);
@@ -55,7 +55,7 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
         }
         finally
         {
-            call.Gateway.Host.Disconnected(call.Caller.User);
+            call.Gateway.Host.Presence.Disconnected(call.Caller.User);
             // An enumerator cannot be disposed during a step.
             await ending.CancelAsync().ConfigureAwait(false);
             await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -1,3 +1,5 @@
+using ActorCluster.Conferences;
+using ActorCluster.Rooms;
 using Microsoft.AspNetCore.SignalR;
 
 namespace ActorCluster.Gateway;
@@ -48,10 +50,10 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
 
     private async Task HoldAsync(CancellationToken end)
     {
-        gateway.Host.Connected(credentials.User!);
+        gateway.Host.Presence.Connected(credentials.User!);
         // A gateway that stopped before this connection was listed has not ended it.
         if (!gateway.IsStopped) await Task.Delay(Timeout.Infinite, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        gateway.Host.Disconnected(credentials.User!);
+        gateway.Host.Presence.Disconnected(credentials.User!);
         gateway.Leave();
         if (!_ended.IsCancellationRequested) context.SendAway();
     }

@@ -18,8 +18,8 @@ internal sealed class PresenceFilter : IHubFilter
         // First, because a hub may turn the connection away.
         await next(context).ConfigureAwait(false);
         if (UserOf(context) is not { } user || !context.Context.Items.TryAdd(s_counted, user)) return;
-        host.Connected(user);
-        context.Context.Ended().UnsafeRegister(_ => host.Disconnected(user), null);
+        host.Presence.Connected(user);
+        context.Context.Ended().UnsafeRegister(_ => host.Presence.Disconnected(user), null);
     }
 
     /// <summary>The id that the gateway gives the same sign-in, or else SignalR's.</summary>

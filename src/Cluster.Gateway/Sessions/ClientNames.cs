@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Conferences;
 using ActorCluster.Entities;
 using ActorCluster.Rooms;
 

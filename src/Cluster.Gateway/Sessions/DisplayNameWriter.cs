@@ -25,7 +25,7 @@ internal sealed class DisplayNameWriter(IChatHost host, TimeProvider time)
 
     private async Task WriteAsync(string user, string name)
     {
-        if (!await host.SetDisplayNameAsync(user, name).ConfigureAwait(false)) return;
+        if (!await host.Store.SetDisplayNameAsync(user, name).ConfigureAwait(false)) return;
         if (_written.Count >= RememberedMax) _written.Clear();
         _written[user] = (name, time.GetTimestamp());
     }

@@ -98,14 +98,14 @@ internal sealed class GatewaySession
             if (await reader.ReadHelloAsync().ConfigureAwait(false) is not { } hello || !SignIn.TryWelcome(hello)) return;
             foreach (var room in hello.Rooms) Subscriptions.Resumes.Begin(room);
             var hasPresence = Caller.Guest is null;
-            if (hasPresence) Gateway.Host.Connected(User);
+            if (hasPresence) Gateway.Host.Presence.Connected(User);
             try
             {
                 await reader.ReadCommandsAsync().ConfigureAwait(false);
             }
             finally
             {
-                if (hasPresence) Gateway.Host.Disconnected(User);
+                if (hasPresence) Gateway.Host.Presence.Disconnected(User);
             }
         }
         catch (Exception cause) when (IsConnectionFailure(cause))
@@ -172,7 +172,7 @@ internal sealed class GatewaySession
 
         await _closed.CancelAsync().ConfigureAwait(false);
         Subscriptions.CloseAll();
-        Gateway.Host.Watch(Notifications, []);
+        Gateway.Host.Presence.Watch(Notifications, []);
         Gateway.Ended(this, SignIn.Client);
     }
 }

@@ -1,5 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Conferences;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;

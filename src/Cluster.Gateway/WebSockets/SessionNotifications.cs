@@ -45,7 +45,7 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
     public Task WatchAsync(ClientFrame.Command command)
     {
         session.Commands.Answer(ServerFrames.Ok(command.Id, w => UserFrames.WriteUnknown(w, command.Unknown)));
-        session.Gateway.Host.Watch(this, [.. command.Users.Distinct(StringComparer.Ordinal)]);
+        session.Gateway.Host.Presence.Watch(this, [.. command.Users.Distinct(StringComparer.Ordinal)]);
         return Task.CompletedTask;
     }
 

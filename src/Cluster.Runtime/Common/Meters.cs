@@ -37,7 +37,7 @@ internal sealed class Meters : IDisposable
 
     public void CallEnded(string method, string? error, TimeSpan took)
     {
-        KeyValuePair<string, object?> named = new("rpc.method", $"room/{method}");
+        KeyValuePair<string, object?> named = new("rpc.method", method);
         if (error is null) _calls.Record(took.TotalSeconds, named);
         else _calls.Record(took.TotalSeconds, named, new("error.type", error));
     }

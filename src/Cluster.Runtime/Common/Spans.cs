@@ -19,7 +19,7 @@ internal static class Spans
         .SetTag("messaging.destination.name", kind).SetTag("messaging.message.id", $"{id}");
 
     public static Activity? OfCall(string method, ActivityKind side, string parent = "") =>
-        Start($"room/{method}", side, parent)?.SetTag("rpc.system.name", System).SetTag("rpc.method", $"room/{method}");
+        Start(method, side, parent)?.SetTag("rpc.system.name", System).SetTag("rpc.method", method);
 
     public static void Fail(this Activity span, string type) => span.SetTag("error.type", type).SetStatus(ActivityStatusCode.Error);
 

@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using ActorCluster.Commands;
+using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 using static Microsoft.AspNetCore.Http.StatusCodes;
 
@@ -39,7 +40,7 @@ internal sealed class AdminRoutes(AccountGate gate, AccountDesk desk, AccountBoo
             return new(Status409Conflict, "OwnAccount", "Admins cannot do this to their own account. Ask another admin.");
         if (Act(action, account, order.Password) is { } refusal) return refusal;
         if (action == "delete" && account.DisplayName.Length > 0 && context.RequestServices.GetService<IChatHost>() is { } host)
-            await host.SetDisplayNameAsync(name, name);
+            await host.Store.SetDisplayNameAsync(name, name);
         log.AccountChanged(admin, action, name);
         await Results.Json(book.Find(name) ?? account, AccountJson.Default.AccountView).ExecuteAsync(context);
         return null;

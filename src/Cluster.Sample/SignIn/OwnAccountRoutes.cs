@@ -39,7 +39,7 @@ internal sealed class OwnAccountRoutes(AccountGate gate, AccountDesk desk, Accou
 
         // The library counts mentions of display names.
         var host = context.RequestServices.GetService<IChatHost>();
-        return host is null || await host.SetDisplayNameAsync(account.Name, name.Length > 0 ? name : account.Name) ? null : Refusal.Unavailable;
+        return host is null || await host.Store.SetDisplayNameAsync(account.Name, name.Length > 0 ? name : account.Name) ? null : Refusal.Unavailable;
     }));
 
     /// <summary>A name that comes from a proxy or from <c>?user=</c> has no session, and is not taken for the account of that name.</summary>

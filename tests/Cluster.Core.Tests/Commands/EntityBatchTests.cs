@@ -53,7 +53,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
 
         var mails = new List<EntityBatch>();
         while (mails.Sum(mail => mail.Items.Count) < rooms.Count) mails.Add(await ToOtherAsync());
-        Assert.Equal(rooms, mails.SelectMany(mail => mail.Items).Cast<RoomCall>().Select(call => call.Room).Take(rooms.Count));
+        Assert.Equal(rooms, mails.SelectMany(mail => mail.Items).Cast<RoomCall>().Select(call => call.Key).Take(rooms.Count));
     }
 
     [Fact]
@@ -206,9 +206,9 @@ public sealed class EntityBatchTests : TestKit, INodeView
     {
         public ConcurrentQueue<string> Heard { get; } = [];
 
-        public void Following(long head, int members) => Heard.Enqueue($"following {head}");
+        public void Subscribed(long head, int count) => Heard.Enqueue($"following {head}");
 
-        public void News(IReadOnlyList<RoomItem> items) => Heard.Enqueue($"news {items[0].Seq}");
+        public void Committed(IReadOnlyList<EntityItem> items) => Heard.Enqueue($"news {items[0].Seq}");
 
         public void OwnerGone() => Heard.Enqueue("gone");
     }

@@ -24,7 +24,7 @@ public sealed class EntityCallsTests : TestKit
         : base("akka { actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }", "test", output)
     {
         _journal = new RoomJournal(_store.Address);
-        _host = new ChatHost(new Served(), new RoomSettings { AskTimeout = TimeSpan.FromSeconds(2), CallsPerRoomMax = 3 }, _journal);
+        _host = new ChatHost(new Served(), new RoomSettings { AskTimeout = TimeSpan.FromSeconds(2), CallsPerEntityMax = 3 }, _journal);
     }
 
     [Fact]
@@ -140,7 +140,7 @@ public sealed class EntityCallsTests : TestKit
         _store.Dispose();
     }
 
-    private static EntityAnswer Failed(RoomCall call, HostFailure kind) => new(call.Number, null, null, new EntityFailure(kind, "so"));
+    private static EntityAnswer Failed(RoomCall call, HostFailure kind) => new(call.Number, null, new EntityFailure(kind, "so"));
 
     private Task<RoomReply> SayAsync(long after = IRoomHost.Unordered) => _host.ExecuteAsync("raku", new SayCommand("ann", "hi"), Id, after);
 
@@ -153,7 +153,7 @@ public sealed class EntityCallsTests : TestKit
     {
         protected override void OnReceive(object message)
         {
-            if (message is LocateEntity locate) Sender.Tell(new EntityLocated(locate.Room), Sender);
+            if (message is LocateEntity locate) Sender.Tell(new EntityLocated(locate.Key), Sender);
             else foreach (var one in message is EntityCallBundle bundle ? bundle.Calls : (IEnumerable<object>)[message]) rooms.Forward(one);
         }
     }

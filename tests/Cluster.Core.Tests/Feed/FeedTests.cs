@@ -81,7 +81,7 @@ public sealed class FeedTests(ITestOutputHelper output)
         var node = (await net.StartInOrderAsync("ann"))[0];
         var (rooms, direct) = (node.Rooms, RoomName.Direct("eve", "away"));
         foreach (var user in (string[])["eve", "away", "online", "reader", "silent", "u17", "kim", "kim ray"]) await rooms.JoinAsync("lobby", user);
-        await node.Get<IChatHost>().SetDisplayNameAsync("u17", "Ann Lee");
+        await node.Get<IChatHost>().Store.SetDisplayNameAsync("u17", "Ann Lee");
         await rooms.JoinAsync(direct, "eve");
         using var connection = node.Get<IPresence>().Hold("online");
 

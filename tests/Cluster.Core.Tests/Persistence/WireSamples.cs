@@ -121,9 +121,9 @@ internal static class WireSamples
                 "None NotInRoom RoomExists TextTooLong RoomFull Waiting Locked Ended Removed NotHost NobodyThere LastHost MediaNotAllowed " +
                 "NotInvited NotAllowed Closed LastOwner NoSuchMessage TooManyReactions NoSuchFile")
                 .Select(refusal => new EntityAnswer(38, new RoomReply(refusal, 39, 40) { Head = 41, Since = 42 })),
-            new EntityAnswer(43, null, new RoomStanding(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
+            new EntityAnswer(43, new RoomStanding(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
             .. Each<HostFailure>("Busy Unavailable StoreUnavailable Timeout OutOfOrder TooOld Faulted NotHosted IdUsed")
-                .Select(kind => new EntityAnswer(48, null, null, new EntityFailure(kind, "why"))),
+                .Select(kind => new EntityAnswer(48, null, new EntityFailure(kind, "why"))),
         ]),
         new EntityEvents("raku", [.. s_events.Select((happened, i) => new RoomItem(49 + i, happened, 50) { MembersAfter = 51 })]),
         new PresenceAnnouncement("b1", new UniqueAddress(Address.Parse("akka.tcp://collab@127.0.0.1:4100"), 52), 53, ["ann"]),
@@ -207,7 +207,7 @@ internal static class WireSamples
             .. Each<RoomRefusal>("Filtered Blocked LinkRevoked").Select(refusal => new EntityAnswer(96, new RoomReply(refusal, 97, 98))),
             .. Each<ReplyRemark>("AlreadyIn HostAway")
                 .Select(remark => new EntityAnswer(99, new RoomReply(RoomRefusal.None, 110, 111) { ReadsFrom = 112, Remark = remark })),
-            new EntityAnswer(113, null, new RoomStanding(114, 115, 116, new PinnedMessages([117])) { HeadAt = 118, ReadsAfterEnd = true }),
+            new EntityAnswer(113, new RoomStanding(114, 115, 116, new PinnedMessages([117])) { HeadAt = 118, ReadsAfterEnd = true }),
         ]),
         new EntityBatch(119,
         [

@@ -14,13 +14,13 @@ public sealed class PresenceTests : IDisposable
     {
         await using var first = await RoomNode.StartAsync(_store.Address);
         await using var second = await RoomNode.StartAsync(_store.Address, first);
-        second.Host.Connected("ann");
-        second.Host.Connected("ann");
-        first.Host.Connected("bob");
+        second.Host.Presence.Connected("ann");
+        second.Host.Presence.Connected("ann");
+        first.Host.Presence.Connected("bob");
         await UntilAsync(first, "ann bob");
         await UntilAsync(second, "ann bob");
-        second.Host.Disconnected("ann");
-        second.Host.Disconnected("ann");
+        second.Host.Presence.Disconnected("ann");
+        second.Host.Presence.Disconnected("ann");
         await UntilAsync(first, "bob");
     }
 
@@ -31,8 +31,8 @@ public sealed class PresenceTests : IDisposable
         await using var second = await RoomNode.StartAsync(_store.Address, first);
         var third = await RoomNode.StartAsync(_store.Address, first);
         var users = Enumerable.Range(0, 300).Select(i => $"user-{i}").Order(StringComparer.Ordinal).ToArray();
-        foreach (var user in users) second.Host.Connected(user);
-        third.Host.Connected("zoe");
+        foreach (var user in users) second.Host.Presence.Connected(user);
+        third.Host.Presence.Connected("zoe");
         var presence = new PresenceClient(first.Host);
         while ((await presence.OnlineAsync([.. users, "zoe"])).Count < users.Length + 1) await Task.Yield();
 
@@ -50,8 +50,8 @@ public sealed class PresenceTests : IDisposable
         await using var first = await RoomNode.StartAsync(_store.Address);
         await using var second = await RoomNode.StartAsync(_store.Address, first);
         var (watcher, presence) = (new Watcher(), new PresenceClient(second.Host));
-        first.Host.Watch(watcher, ["ann", "bob"]);
-        second.Host.Connected("ann");
+        first.Host.Presence.Watch(watcher, ["ann", "bob"]);
+        second.Host.Presence.Connected("ann");
         await watcher.UntilAsync("ann True Available ");
         await presence.SetAsync("ann", Availability.Busy, "writing");
         await watcher.UntilAsync("ann True Busy writing");
@@ -62,10 +62,10 @@ public sealed class PresenceTests : IDisposable
 
         await presence.SetAsync("ann", Availability.Away, "lunch");
         await watcher.UntilAsync("ann True Away lunch");
-        second.Host.Disconnected("ann");
+        second.Host.Presence.Disconnected("ann");
         await watcher.UntilAsync("ann False Available ");
         Assert.InRange((await presence.OfAsync(["ann"]))[0].LastSeen!.Value, DateTimeOffset.UtcNow.AddSeconds(-10), DateTimeOffset.UtcNow);
-        first.Host.Connected("ann");
+        first.Host.Presence.Connected("ann");
         await watcher.UntilAsync("ann True Away lunch");
         Assert.DoesNotContain(watcher.Told, told => told.StartsWith("bob True", StringComparison.Ordinal));
         Assert.Equal(1L, _store.Execute("SELECT count(*) FROM ac_person WHERE user_name = 'ann' AND said = 'lunch' AND seen > 0"));

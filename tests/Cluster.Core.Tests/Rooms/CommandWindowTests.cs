@@ -48,14 +48,14 @@ public class CommandWindowTests
     [Fact]
     public void A_full_window_forgets_whoever_was_silent_the_longest()
     {
-        const int clients = CommandWindow.PerRoomMax / 2;
+        const int clients = CommandWindow.PerEntityMax / 2;
         for (var i = 1; i <= clients; i++)
             for (var sequence = 1; sequence <= 2; sequence++) _window.NoteExecuted(new CommandId(new ClientId((UInt128)i), sequence), 1, 1, i);
         _window.NoteExecuted(new CommandId(new ClientId(1), 3), 1, 1, clients + 1); // Speaks again, so the second is the one.
         Assert.Equal(CommandKnowledge.Repeat, _window.Find(new CommandId(new ClientId(1), 1), out _));
         Assert.Equal(CommandKnowledge.Fresh, _window.Find(new CommandId(new ClientId(2), 1), out _));
         Assert.Equal(CommandKnowledge.Repeat, _window.Find(new CommandId(new ClientId(3), 1), out _));
-        Assert.Equal(CommandWindow.PerRoomMax - 1, _window.Count);
+        Assert.Equal(CommandWindow.PerEntityMax - 1, _window.Count);
     }
 
     [Fact]

@@ -49,7 +49,7 @@ public abstract class FileStoreTests : IDisposable
         var both = await Task.WhenAll(SayAsync(node, "raku", "ann", second, first), SayAsync(node, "raku", "ann", first)); // One of them is first.
         Assert.Equal([RoomRefusal.None, RoomRefusal.NoSuchFile], both.Select(r => r.Refusal).Order());
         var seq = both.Max(r => r.Seq);
-        var said = (SaidEvent)(await node.Host.ReadAsync("raku", seq - 1, 1))!.Single().Event;
+        var said = (SaidEvent)(await node.Host.Store.ReadAsync("raku", seq - 1, 1))!.Single().Event;
         Assert.Equal(said.Files, both[0].Seq > 0 ? [second, first] : [first]);
         Assert.Equal((first, seq), await files.FindAsync("raku", first.Id));
         Assert.Null(await files.FindAsync("perl", first.Id));
@@ -62,7 +62,7 @@ public abstract class FileStoreTests : IDisposable
         Assert.Null(await files.FindAsync("raku", first.Id));
         for (var since = Stopwatch.GetTimestamp(); await files.ReadAsync(first.Id, 0) is not null || await files.ReadAsync(first.Id, 2) is not null; await Task.Delay(20))
             Assert.True(Stopwatch.GetElapsedTime(since) < TimeSpan.FromSeconds(30), "Its content is still in the store after 30 s.");
-        Assert.Empty(((SaidEvent)(await node.Host.ReadAsync("raku", seq - 1, 1))!.Single().Event).Files);
+        Assert.Empty(((SaidEvent)(await node.Host.Store.ReadAsync("raku", seq - 1, 1))!.Single().Event).Files);
     }
 
     [Fact]

@@ -89,12 +89,12 @@ public abstract class MentionTests(MentionTests.Node node)
     public async Task A_new_display_name_does_not_change_what_is_resolved()
     {
         await JoinAsync("names", "eli", "u1", "u2");
-        await node.Running.Host.SetDisplayNameAsync("u1", "Fay Ray");
+        await node.Running.Host.Store.SetDisplayNameAsync("u1", "Fay Ray");
         var seq = await SayAsync("names", "eli", "@fay ray");
         await ResolveAsync();
 
-        await node.Running.Host.SetDisplayNameAsync("u1", "Fay Wray");
-        await node.Running.Host.SetDisplayNameAsync("u2", "Fay Ray");
+        await node.Running.Host.Store.SetDisplayNameAsync("u1", "Fay Wray");
+        await node.Running.Host.Store.SetDisplayNameAsync("u2", "Fay Ray");
 
         await ExpectAsync("u1", "names", unread: [seq]);
         await ExpectAsync("u2", "names", unread: []);
@@ -174,7 +174,7 @@ public abstract class MentionTests(MentionTests.Node node)
 
         await _rooms.LeaveAsync("hall", "mo ray");
         await JoinAsync("hall", "newcomer");
-        await node.Running.Host.SetDisplayNameAsync("m7", "Seven");
+        await node.Running.Host.Store.SetDisplayNameAsync("m7", "Seven");
         Assert.Equal(["mo", "newcomer"], await RecipientsAsync("@mo ray, @newcomer, @seven"));
 
         clock.Advance(MentionResolver.NamesKeptFor);

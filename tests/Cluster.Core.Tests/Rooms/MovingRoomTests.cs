@@ -3,7 +3,6 @@ using System.Diagnostics;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Storage;
 using Xunit.Abstractions;
 
@@ -84,14 +83,14 @@ public sealed class MovingRoomTests(ITestOutputHelper output)
             await next.Task.WaitAsync(TimeSpan.FromSeconds(20));
         }
 
-        public void Following(long head, int members)
+        public void Subscribed(long head, int count)
         {
             if (!_isGone) return;
             _isGone = false;
             _next?.TrySetResult();
         }
 
-        public void News(IReadOnlyList<RoomItem> items) { }
+        public void Committed(IReadOnlyList<EntityItem> items) { }
 
         public void OwnerGone()
         {

@@ -208,7 +208,7 @@ public abstract class OwnRoomsTests : IDisposable
     {
         await using var node = await RoomNode.StartAsync(_store.Address);
         var rooms = node.Client;
-        await node.Host.SetDisplayNameAsync("u17", "山田太郎");
+        await node.Host.Store.SetDisplayNameAsync("u17", "山田太郎");
         foreach (var user in (string[])["u17", "vic"]) await rooms.JoinAsync("raku", user);
         await rooms.DeleteAsync("raku", "vic", (await rooms.SayAsync("raku", "vic", "@u17 oops")).Seq);
         foreach (var text in (string[])["＠山田太郎さん", "@U17, look", "@u170 and info@u17.example"]) await rooms.SayAsync("raku", "vic", text);

@@ -187,8 +187,7 @@ public sealed class RoomActorTests : TestKit
     {
         using var asItWas = new TestStore();
         var late = new TaskCompletionSource();
-        var reads = 0;
-        using var slow = new RoomJournal(asItWas.Address with { Reach = () => ++reads == 1 ? Task.CompletedTask : late.Task }); // The first wakes the room.
+        using var slow = new RoomJournal(asItWas.Address with { Reach = () => late.Task });
         var room = Sys.ActorOf(ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(slow, new EventRetention(TimeSpan.Zero, 0))));
         room.Tell(new RoomQuestion("raku", 0, "u1"), TestActor);
         for (var i = 1; i <= SnapshotRule.TailMax; i++) Tell(room, i, new JoinCommand($"u{i}"));
@@ -241,7 +240,7 @@ public sealed class RoomActorTests : TestKit
         Tell(room, 2, new JoinCommand("bob"));
         Tell(room, 3, new LeaveCommand("ann"));
         var items = new List<RoomItem>();
-        while (items.Count < 4) items.AddRange((await FishForMessageAsync(m => m is EntityEvents)) is EntityEvents news ? news.Items : []);
+        while (items.Count < 4) items.AddRange((await FishForMessageAsync(m => m is EntityEvents)) is EntityEvents news ? news.Items.Cast<RoomItem>() : []);
         Assert.Equal([(1, 1), (2, 2), (3, 1), (4, 1)], items.Select(i => (i.Seq, i.MembersAfter))); // The last makes bob the owner.
     }
 
@@ -255,7 +254,7 @@ public sealed class RoomActorTests : TestKit
         foreach (var node in nodes)
         {
             room.Tell(new EntitySubscribe("raku"), node);
-            Assert.Equal(ChatRoom.MembersMax, (await node.ExpectMsgAsync<EntitySubscribed>()).Members);
+            Assert.Equal(ChatRoom.MembersMax, (await node.ExpectMsgAsync<EntitySubscribed>()).Count);
         }
         await AskAsync(room, ChatRoom.MembersMax + 1, new SayCommand("u7", "hi"));
         foreach (var node in nodes) Assert.Single((await node.ExpectMsgAsync<EntityEvents>()).Items);
@@ -263,15 +262,16 @@ public sealed class RoomActorTests : TestKit
     }
 
     [Fact]
-    public async Task A_room_without_a_snapshot_is_read_in_several_loads()
+    public async Task A_room_without_a_snapshot_replays_all_its_events()
     {
+        const int Events = 2_001;
         var room = Start();
-        for (var i = 1; i <= (2 * RoomLoader.EventsPerLoad) + 1; i++) Tell(room, i, new JoinCommand($"u{i}"));
-        await AnswersAsync((2 * RoomLoader.EventsPerLoad) + 1);
+        for (var i = 1; i <= Events; i++) Tell(room, i, new JoinCommand($"u{i}"));
+        await AnswersAsync(Events);
         await StopAsync(room);
         await JournalStore.Of(Sys).WriteAsync(new StatementWork(new StoreStatement("DELETE FROM ac_snapshot"), default));
 
-        Assert.Equal((2 * RoomLoader.EventsPerLoad) + 1, (await QuestionAsync(Start(), "u1")).Members);
+        Assert.Equal(Events, (await QuestionAsync(Start(), "u1")).Members);
     }
 
     [Fact]
@@ -284,20 +284,30 @@ public sealed class RoomActorTests : TestKit
     }
 
     [Fact]
-    public async Task Rooms_that_wake_together_share_their_queries_and_those_with_a_caller_go_first()
+    public async Task A_room_whose_recovery_fails_tells_those_who_wait_for_it()
     {
-        var (open, queries) = (new TaskCompletionSource(), 0);
-        var loader = new RoomLoader(_store.Address with { Reach = () => Interlocked.Increment(ref queries) > 0 ? open.Task : Task.CompletedTask });
-        var loads = Enumerable.Range(0, 2_000).Select(i => new RoomLoad($"room/{i}", TestActor)).ToList();
-        foreach (var load in loads) loader.Add(load, isUrgent: false);
-        loader.Add(loads[^1], isUrgent: true);
-        open.SetResult();
+        _store.Execute("ALTER TABLE ac_snapshot RENAME TO elsewhere");
+        var room = Start();
+        await WatchAsync(room);
 
-        var ended = new List<RoomLoad>();
-        while (ended.Count < loads.Count) ended.Add(await ExpectMsgAsync<RoomLoad>(TimeSpan.FromSeconds(20)));
-        Assert.Equal(loads.Count, ended.Distinct().Count());
-        Assert.Contains(loads[^1], ended.Take(loads.Count - 256));
-        Assert.InRange(queries, 1, 12);
+        var answer = await AskAsync(room, 1, new JoinCommand("ann"));
+
+        Assert.Contains("ac_snapshot", answer.Failure?.Text, StringComparison.Ordinal);
+        await ExpectTerminatedAsync(room);
+    }
+
+    [Fact]
+    public async Task A_room_with_a_damaged_event_says_so()
+    {
+        var room = Start();
+        await AskAsync(room, 1, new JoinCommand("ann"));
+        await StopAsync(room);
+        _store.Execute("UPDATE ac_journal SET message = x'ffffff'");
+
+        var answer = await AskAsync(Start(), 2, new SayCommand("ann", "hi"));
+
+        Assert.Equal(HostFailure.Faulted, answer.Failure?.Kind);
+        Assert.StartsWith("Room raku cannot be read", answer.Failure!.Text, StringComparison.Ordinal);
     }
 
     protected override void AfterAll()

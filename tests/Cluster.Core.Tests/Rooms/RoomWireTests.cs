@@ -46,8 +46,8 @@ public class RoomWireTests
         ["room.answers.v1"] = ("0A060801100120030A0A0802180120032801300C0A0A08033801420466756C6C", new EntityAnswers(
         [
             new EntityAnswer(1, new RoomReply(RoomRefusal.NotInRoom, 0, 3)),
-            new EntityAnswer(2, null, new RoomStanding(1, 12, 3)),
-            new EntityAnswer(3, null, null, new EntityFailure(HostFailure.Busy, "full")),
+            new EntityAnswer(2, new RoomStanding(1, 12, 3)),
+            new EntityAnswer(3, null, new EntityFailure(HostFailure.Busy, "full")),
         ])),
         ["room.news.v1"] = ("0A0472616B75100C1A250A0F726F6F6D2E6D6573736167652E763112120A03616E6E1202686918FBE4CA91AF3338031A1E0A0C726F6F6D2E6C6566742E7631120E0A03616E6E18FBE4CA91AF333802", new EntityEvents("raku", [new RoomItem(12, new SaidEvent("ann", "hi"), At) { MembersAfter = 3 }, new RoomItem(13, new LeftEvent("ann"), At) { MembersAfter = 2 }])),
         ["room.mail.v1"] = ("080712064A0472616B75", new EntityBatch(7, [new SubscriptionEnded("raku")])),
@@ -80,7 +80,7 @@ public class RoomWireTests
         Same(new RoomSnapshot("ann", [], [], state));
         Same(new RoomQuestion("x", 1, "ann", WithState: true));
         Same(new EntitySubscribe("x") { Attending = ["ann", "bob"] });
-        Same(new EntityAnswers([new EntityAnswer(1, null, new RoomStanding(1, 2, 3, state))]));
+        Same(new EntityAnswers([new EntityAnswer(1, new RoomStanding(1, 2, 3, state))]));
         Same(new StoredEvent(new JoinedEvent("ann") { IsAttended = true }, At, Id, 1));
     }
 
@@ -102,7 +102,7 @@ public class RoomWireTests
             Messages = 7,
             Charter = new RoomCharter(IsOwned: true, IsClosed: true, ["eve"], ["joe"]),
         });
-        Same(new EntityAnswers([new EntityAnswer(1, new RoomReply(RoomRefusal.None, 2, 3) { Head = 9 }), new EntityAnswer(2, null, new RoomStanding(5, 9, 3) { ReadsFrom = 5, IsClosed = true })]));
+        Same(new EntityAnswers([new EntityAnswer(1, new RoomReply(RoomRefusal.None, 2, 3) { Head = 9 }), new EntityAnswer(2, new RoomStanding(5, 9, 3) { ReadsFrom = 5, IsClosed = true })]));
     }
 
     [Fact]

@@ -131,7 +131,7 @@ public sealed class UserDataTests(ITestOutputHelper output)
     private static async Task WriteAsync(TestNode node)
     {
         var (rooms, conferences) = (node.Rooms, node.Get<IConferences>());
-        await node.Get<IChatHost>().SetDisplayNameAsync("eve", "secret name");
+        await node.Get<IChatHost>().Store.SetDisplayNameAsync("eve", "secret name");
         await node.Get<IPresence>().SetAsync("eve", Availability.Busy, "secret status");
         await rooms.CreateAsync("lobby", "eve", "Lobby", "secret topic");
         await rooms.JoinAsync("lobby", "bob");

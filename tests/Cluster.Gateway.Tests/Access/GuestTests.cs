@@ -35,8 +35,8 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         await call.JoinAsync();
         await using var guest = await ConnectAsync(await call.CreateGuestLinkAsync(), "Kim");
         var id = await AdmitAsync(call, guest);
-        await server.Node.Get<Commands.IChatHost>().SetDisplayNameAsync("bob", "Bob Byrne");
-        await server.Node.Get<Commands.IChatHost>().SetDisplayNameAsync("absent", "Ada Absent");
+        await server.Node.Get<Commands.IChatHost>().Store.SetDisplayNameAsync("bob", "Bob Byrne");
+        await server.Node.Get<Commands.IChatHost>().Store.SetDisplayNameAsync("absent", "Ada Absent");
 
         Task[] tries =
         [

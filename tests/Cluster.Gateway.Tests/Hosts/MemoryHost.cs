@@ -12,7 +12,7 @@ using ActorCluster.Search;
 namespace ActorCluster.Gateway.Tests.Hosts;
 
 /// <summary>One node of a <see cref="MemoryCluster"/>: all that the gateway needs of a node.</summary>
-internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost, IGatewayNode, IMessageSearch
+internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost, IRoomStore, IPresenceHost, IGatewayNode, IMessageSearch
 {
     public const string Secret = "a secret of the tests and long enough";
 
@@ -69,15 +69,19 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
     public Task<RoomStanding> StandingAsync(string room, string user, bool withState = false) =>
         FailureOf(HasRooms) is { } failure ? Task.FromException<RoomStanding>(failure) : Task.FromResult(cluster.Room(room).StandingOf(user, withState));
 
-    public void Follow(string room, IEntityListener listener)
+    public void Follow(string key, IEntityListener listener)
     {
         if (FollowsToLose > 0) FollowsToLose--;
-        else if (!cluster.IsStoreAway) cluster.Room(room).Follow(listener);
+        else if (!cluster.IsStoreAway) cluster.Room(key).Follow(listener);
     }
 
-    public void Unfollow(string room, IEntityListener listener) => cluster.Room(room).Unfollow(listener);
+    public void Unfollow(string key, IEntityListener listener) => cluster.Room(key).Unfollow(listener);
 
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => cluster.ReadAsync(room, after, limit);
+
+    public IRoomStore Store => this;
+
+    public IPresenceHost Presence => this;
 
     public IMessageSearch Search => this;
 

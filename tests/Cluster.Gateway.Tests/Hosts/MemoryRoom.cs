@@ -71,7 +71,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         lock (_lock)
         {
             _listeners.Add(listener);
-            listener.Following(Head, _members);
+            listener.Subscribed(Head, _members);
         }
     }
 
@@ -85,7 +85,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         lock (_lock)
         {
             if (_room.JoinedSeq(user) == 0) return;
-            foreach (var listener in _listeners) listener.Typing(user);
+            foreach (var listener in _listeners) listener.Signalled(new RoomTyping("", user));
         }
     }
 

@@ -13,13 +13,13 @@ internal sealed class Pushes(int? seed = null)
     {
         if (_random is null)
         {
-            listener.News(items);
+            listener.Committed(items);
             return;
         }
         var now = new List<Action>();
         lock (_late)
         {
-            void Push() => listener.News([.. items.Select(MemoryRoom.Copy)]);
+            void Push() => listener.Committed([.. items.Select(MemoryRoom.Copy)]);
             var fate = _random.Next(6);
             if (fate > 1) now.Add(Push);
             if (fate is 1 or 2) _late.Add(Push); // Late, or a second time.

@@ -3,7 +3,6 @@ using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 using ActorCluster.Sessions;
 using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
@@ -222,7 +221,7 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
     public async Task A_guest_who_may_no_longer_read_learns_no_names()
     {
         await node.Get<IConferences>().JoinAsync(_room, _user);
-        await node.Get<IChatHost>().SetDisplayNameAsync(_user, "Kim");
+        await node.Get<IChatHost>().Store.SetDisplayNameAsync(_user, "Kim");
         var guest = new Caller(_user, new ClaimsPrincipal()) { Guest = new GuestLink(_room, Generation: 0, DateTimeOffset.MaxValue) };
         var request = new UsersRequest([_user], Text: null, Limit: 0);
         var dispatcher = node.Get<ClusterGateway>().Dispatcher;

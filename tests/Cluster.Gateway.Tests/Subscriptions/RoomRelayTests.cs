@@ -99,7 +99,7 @@ public sealed class RoomRelayTests : IDisposable
         await SayAsync();
         _host.Erased("eve");
 
-        ((IEntityListener)follower.Relay).News([new(2, new SaidEvent("eve", "secret"), 0), new(3, new SaidEvent("ada", "hi"), 0)]);
+        ((IEntityListener)follower.Relay).Committed([new RoomItem(2, new SaidEvent("eve", "secret"), 0), new RoomItem(3, new SaidEvent("ada", "hi"), 0)]);
 
         Assert.False(follower.Relay.TryRead(1, [], 10, out _));
         Assert.True(follower.Relay.TryRead(2, [], 10, out _));
@@ -113,7 +113,7 @@ public sealed class RoomRelayTests : IDisposable
         Room.IsMute = true;
         await SayAsync();
         _host.Cluster.AreReadsHeldUp = true;
-        ((IEntityListener)follower.Relay).Following(head: 2, members: 1);
+        ((IEntityListener)follower.Relay).Subscribed(head: 2, count: 1);
 
         _host.Erased("ada");
         _host.Cluster.AreReadsHeldUp = false;

@@ -41,7 +41,7 @@ internal sealed class StateEffects(IChatHost host)
 
     private async Task<bool> IsOwnAsync(string room, DeleteCommand delete)
     {
-        var items = await host.ReadAsync(room, Math.Max(0, delete.Of - 1), limit: 1).ConfigureAwait(false)
+        var items = await host.Store.ReadAsync(room, Math.Max(0, delete.Of - 1), limit: 1).ConfigureAwait(false)
             ?? throw new HostException(HostFailure.StoreUnavailable, "The database is unavailable.");
         return items is [{ Event: SaidEvent said } item] && item.Seq == delete.Of && said.User == delete.User;
     }

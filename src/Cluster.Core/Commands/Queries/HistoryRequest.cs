@@ -18,7 +18,7 @@ internal sealed record HistoryRequest(string Room, long From, bool IsBackwards, 
         var (access, denied) = await new AccessRequest(Room!) { AlsoAfterTheEnd = true }.HandleAsync(context).ConfigureAwait(false);
         if (denied is not null) return denied;
         var range = new HistoryRange(access, From, IsBackwards, (int)Limit);
-        return await context.Host.ReadAsync(Room!, range.After, range.Limit).ConfigureAwait(false) is { } read
+        return await context.Host.Store.ReadAsync(Room!, range.After, range.Limit).ConfigureAwait(false) is { } read
             ? Result.Of(range.SliceOf(read))
             : Rejections.DatabaseUnavailable();
     }

@@ -21,7 +21,7 @@ internal sealed record MembersRequest(string Room, string After, long Limit) : R
     public override async Task<Result<IReadOnlyList<RoomMember>>> HandleAsync(RequestContext context)
     {
         if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied) return denied;
-        return await context.Host.MembersAsync(Room!, After, (int)Limit, Invited).ConfigureAwait(false) is { } members
+        return await context.Host.Store.MembersAsync(Room!, After, (int)Limit, Invited).ConfigureAwait(false) is { } members
             ? Result.Of(members)
             : Rejections.DatabaseUnavailable();
     }

@@ -18,7 +18,7 @@ internal sealed record MentionsRequest(long Limit, long Before = 0) : Request<Me
     {
         RoomFilter? allowed = context.Authorizer is null ? null : rooms => context.AllowedAsync(RoomEffects.Read, rooms);
         var before = Before > 0 ? Before : long.MaxValue;
-        var page = await context.Host.MentionsOfAsync(context.Caller.User, before, (int)Limit, allowed).ConfigureAwait(false);
+        var page = await context.Host.Store.MentionsOfAsync(context.Caller.User, before, (int)Limit, allowed).ConfigureAwait(false);
         var found = page.Messages.Select(message => new SearchHit(RoomJournal.RoomOf(message.Id), message.Item, message.Position));
         return Result.Of(new MessagePage([.. found], page.Before) { IsPartial = page.IsPartial });
     }

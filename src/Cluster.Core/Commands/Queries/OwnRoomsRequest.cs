@@ -12,7 +12,7 @@ internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Ro
 {
     public override async Task<Result<OwnRoomsPage>> HandleAsync(RequestContext context)
     {
-        if (await context.Host.RoomsOfAsync(context.Caller.User, Skip).ConfigureAwait(false) is not { } rooms) return Rejections.DatabaseUnavailable();
+        if (await context.Host.Store.RoomsOfAsync(context.Caller.User, Skip).ConfigureAwait(false) is not { } rooms) return Rejections.DatabaseUnavailable();
         var page = rooms.Take(OwnRooms.RoomsMax).OrderByDescending(room => room.At).ToList();
         var next = rooms.Count > page.Count ? Skip + page.Count : 0;
         var listed = await context.AllowedAsync(RoomEffects.List, page.Select(room => room.Room)).ConfigureAwait(false);

@@ -20,7 +20,7 @@ internal sealed record PinnedMessagesRequest(string Room, long Before = 0) : Req
         var found = new List<SearchHit>();
         foreach (var seq in pinned.Seqs.Where(seq => access.Covers(seq) && (Before == 0 || seq < Before)).OrderDescending())
         {
-            if (await context.Host.ReadAsync(room, seq - 1, 1).ConfigureAwait(false) is not { } items) return Rejections.DatabaseUnavailable();
+            if (await context.Host.Store.ReadAsync(room, seq - 1, 1).ConfigureAwait(false) is not { } items) return Rejections.DatabaseUnavailable();
             if (items is [{ Event: SaidEvent { IsDeleted: false } } item] && item.Seq == seq) found.Add(new SearchHit(room, item));
         }
         return Result.Of(new MessagePage(found));

@@ -15,5 +15,5 @@ internal sealed record PresenceQuery(IReadOnlyCollection<string> Users) : Reques
         caller.IsTrusted || Users.Count + Unknown is >= 1 and <= UsersMax ? null : Rejection.Invalid("users", $"presence needs 1 to {UsersMax} users.");
 
     public override async Task<Result<IReadOnlyList<PersonPresence>>> HandleAsync(RequestContext context) =>
-        Result.Of(await context.Host.PresenceOfAsync(Users).ConfigureAwait(false));
+        Result.Of(await context.Host.Presence.PresenceOfAsync(Users).ConfigureAwait(false));
 }

@@ -10,7 +10,7 @@ internal sealed record RoomInfoRequest(string Room) : Request<RoomInfo?>(Room)
     public override async Task<Result<RoomInfo?>> HandleAsync(RequestContext context)
     {
         if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied) return denied;
-        return await context.Host.DescribeAsync(Room!).ConfigureAwait(false) is { } found
+        return await context.Host.Store.DescribeAsync(Room!).ConfigureAwait(false) is { } found
             ? Result.Of(found is [var room] ? room : null)
             : Rejections.DatabaseUnavailable();
     }

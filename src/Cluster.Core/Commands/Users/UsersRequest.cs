@@ -51,7 +51,7 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
         var described = context.Users is null ? [] : await context.Users.DescribeAsync(context.Caller, ids).ConfigureAwait(false);
         var profiles = described.IntersectBy(ids, profile => profile.Id).ToList();
         if (ids.Except(profiles.Select(profile => profile.Id)).ToList() is not { Count: > 0 } others) return Shown(profiles);
-        if (await context.Host.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored) return Rejections.DatabaseUnavailable();
+        if (await context.Host.Store.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored) return Rejections.DatabaseUnavailable();
         return Shown(profiles.Concat(stored.Select(known => new UserProfile(known.User, known.Name))));
     }
 

@@ -34,7 +34,9 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
 
     public override Rejection? Validate(RoomKind kind) =>
         Rejection.UnlessLine(Title, "title") ?? Rejection.UnlessLine(Topic, "topic") ?? CustomData.Validate(Type, Data)
-        ?? (kind == RoomKind.Conference && Capability is not null ? Rejection.Invalid("data", "A conference has no type or data; its messages may.") : null);
+        ?? (RoomTraits.Of(kind) is { HasPlainMessages: true } plain && Capability is not null
+            ? Rejection.Invalid("data", $"A {plain.Noun} has no type or data; its messages may.")
+            : null);
 }
 
 /// <summary>The room exists, with its first member.</summary>

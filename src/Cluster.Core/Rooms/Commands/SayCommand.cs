@@ -42,7 +42,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
 
     private Rejection? ValidateFiles(RoomKind kind)
     {
-        if (kind == RoomKind.Conference) return Rejection.Invalid("files", "There are no files in a conference.");
+        if (RoomTraits.Of(kind) is { HasPlainMessages: true } plain) return Rejection.Invalid("files", $"There are no files in a {plain.Noun}.");
         return Files.Count > RoomFile.PerMessageMax || !Files.All(RoomFile.IsId) || Files.Distinct(StringComparer.Ordinal).Count() < Files.Count
             ? Rejection.Invalid("files", $"say: files has the ids of {RoomFile.PerMessageMax} files at most, none twice.")
             : null;

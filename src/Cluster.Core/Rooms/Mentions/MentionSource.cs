@@ -115,7 +115,7 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
             while (await rows.ReadAsync().ConfigureAwait(false))
             {
                 var id = rows.GetString(1);
-                var item = ConferenceKey.Is(RoomJournal.RoomOf(id)) ? null : ItemOf(rows);
+                var item = RoomTraits.OfId(id).HasPlainMessages ? null : ItemOf(rows);
                 if (item?.Event is ChangedEvent change) edited.Add((id, change.Of));
                 else if (item?.Event is SaidEvent said && matters(said.Text)) messages[rows.GetInt64(0)] = new(rows.GetInt64(0), id, item);
             }

@@ -4,9 +4,27 @@ using ActorCluster.Persistence;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>What crosses links, and is never stored.</summary>
-internal static partial class RoomWire
+/// <summary>The messages between nodes and entities, by <c>rooms.proto</c>. They are never stored.</summary>
+/// <remarks>The released format has the fields of rooms in its envelopes, so it cannot lie below this layer.</remarks>
+internal static class LinkWire
 {
+    public static IReadOnlyList<WireType> Types { get; } =
+    [
+        WireType.Of<RoomCall, Wire.RoomCall>("room.call.v1", Wire.RoomCall.Parser, ToWire, From),
+        WireType.Of<EntityCallBundle, Wire.RoomCallBundle>("room.calls.v1", Wire.RoomCallBundle.Parser, ToWire, From),
+        WireType.Of<RoomQuestion, Wire.RoomQuestion>("room.question.v1", Wire.RoomQuestion.Parser, ToWire, From),
+        WireType.Of<EntitySubscribe, Wire.RoomListen>("room.listen.v1", Wire.RoomListen.Parser, ToWire, From),
+        WireType.Of<RoomTyping, Wire.RoomTyping>("room.typing.v1", Wire.RoomTyping.Parser, ToWire, From),
+        WireType.Of<EntitySubscribed, Wire.RoomListening>("room.listening.v1", Wire.RoomListening.Parser, ToWire, From),
+        WireType.Of<EntityAnswers, Wire.RoomAnswers>("room.answers.v1", Wire.RoomAnswers.Parser, ToWire, From),
+        WireType.Of<EntityEvents, Wire.RoomNews>("room.news.v1", Wire.RoomNews.Parser, ToWire, From),
+        WireType.Of<EntityBatch, Wire.RoomMail>("room.mail.v1", Wire.RoomMail.Parser, ToWire, From),
+        WireType.Of<LocateEntity, Wire.RoomNamed>("room.locate.v1", Wire.RoomNamed.Parser,
+            locate => new() { Room = locate.Key }, wire => new(wire.Room)),
+        WireType.Of<EntityLocated, Wire.RoomNamed>("room.here.v1", Wire.RoomNamed.Parser,
+            here => new() { Room = here.Key }, wire => new(wire.Room)),
+    ];
+
     private static Wire.RoomMail ToWire(EntityBatch mail)
     {
         var wire = new Wire.RoomMail { Number = mail.Number, Items = { Capacity = mail.Items.Count } };
@@ -14,7 +32,7 @@ internal static partial class RoomWire
         {
             wire.Items.Add(item switch
             {
-                EntityEvents news => new Wire.RoomMail.Types.Item { News = news.Encoded ??= ToWire(news) },
+                EntityEvents news => new Wire.RoomMail.Types.Item { News = (Wire.RoomNews)(news.Encoded ??= ToWire(news)) },
                 EntityAnswers answers => new() { Answers = ToWire(answers) },
                 RoomCall call => new() { Call = ToWire(call) },
                 EntityCallBundle calls => new() { Calls = ToWire(calls) },
@@ -22,8 +40,8 @@ internal static partial class RoomWire
                 EntitySubscribe listen => new() { Listen = ToWire(listen) },
                 EntitySubscribed listening => new() { Listening = ToWire(listening) },
                 RoomTyping typing => new() { Typing = ToWire(typing) },
-                LocateEntity locate => new() { Locate = locate.Room },
-                _ => new() { Gone = ((SubscriptionEnded)item).Room },
+                LocateEntity locate => new() { Locate = locate.Key },
+                _ => new() { Gone = ((SubscriptionEnded)item).Key },
             });
         }
         return wire;
@@ -62,25 +80,25 @@ internal static partial class RoomWire
         _ => null,
     };
 
-    private static Wire.RoomCallBundle ToWire(EntityCallBundle bundle) => new() { Calls = { bundle.Calls.Select(ToWire) } };
+    private static Wire.RoomCallBundle ToWire(EntityCallBundle bundle) => new() { Calls = { bundle.Calls.Select(call => ToWire((RoomCall)call)) } };
 
     private static EntityCallBundle From(Wire.RoomCallBundle wire) => new([.. wire.Calls.Select(From)]);
 
     private static Wire.RoomQuestion ToWire(RoomQuestion question) =>
-        new() { Room = question.Room, Number = question.Number, User = question.User, WithState = question.WithState };
+        new() { Room = question.Key, Number = question.Number, User = question.User, WithState = question.WithState };
 
     private static RoomQuestion From(Wire.RoomQuestion wire) => new(wire.Room, wire.Number, wire.User, wire.WithState);
 
     private static Wire.RoomListen ToWire(EntitySubscribe listen) =>
-        new() { Room = listen.Room, Stop = listen.Stop, Attending = { listen.Attending }, Watching = { listen.Watching } };
+        new() { Room = listen.Key, Stop = listen.Stop, Attending = { listen.Attending }, Watching = { listen.Watching } };
 
     private static EntitySubscribe From(Wire.RoomListen wire) => new(wire.Room, wire.Stop) { Attending = wire.Attending, Watching = wire.Watching };
 
-    private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Room, User = typing.User };
+    private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Key, User = typing.User };
 
     private static RoomTyping From(Wire.RoomTyping wire) => new(wire.Room, wire.User);
 
-    private static Wire.RoomListening ToWire(EntitySubscribed listening) => new() { Room = listening.Room, Head = listening.Head, Members = listening.Members };
+    private static Wire.RoomListening ToWire(EntitySubscribed listening) => new() { Room = listening.Key, Head = listening.Head, Members = listening.Count };
 
     private static EntitySubscribed From(Wire.RoomListening wire) => new(wire.Room, wire.Head, wire.Members);
 
@@ -103,12 +121,12 @@ internal static partial class RoomWire
         var codec = RoomCodecs.All.Of(call.Command);
         var wire = codec.Write(call.Command);
         wire.Kind = codec.Kind;
-        wire.Room = call.Room;
+        wire.Room = call.Key;
         wire.Number = call.Number;
         wire.User = call.Command.User;
         wire.Admin = call.Command.IsAdmin;
-        wire.ClientHigh = High(call.Id.Client);
-        wire.ClientLow = Low(call.Id.Client);
+        wire.ClientHigh = RoomWire.High(call.Id.Client);
+        wire.ClientLow = RoomWire.Low(call.Id.Client);
         wire.ClientSeq = call.Id.Sequence;
         wire.After = call.After;
         wire.Trace = call.Trace;
@@ -120,15 +138,15 @@ internal static partial class RoomWire
     private static RoomCall From(Wire.RoomCall wire)
     {
         var command = RoomCodecs.All.OfCommand(wire.Kind).Read(wire);
-        var id = new CommandId(Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
+        var id = new CommandId(RoomWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
         if (wire.Admin || wire.Fingerprint != 0) command = command with { IsAdmin = wire.Admin, MarkAsSent = wire.Fingerprint, HasKey = wire.HasKey };
         return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
     }
 
     private static Wire.RoomAnswers.Types.Item ToWire(EntityAnswer answer) => answer switch
     {
-        { Reply: { } reply } => ToWire(answer.Number, reply),
-        { Standing: { } standing } => ToWire(answer.Number, standing),
+        { Result: RoomReply reply } => ToWire(answer.Number, reply),
+        { Result: RoomStanding standing } => ToWire(answer.Number, standing),
         _ => new() { Number = answer.Number, Failure = (int)answer.Failure!.Kind + 1, Text = answer.Failure.Text },
     };
 
@@ -146,8 +164,8 @@ internal static partial class RoomWire
             HeadAt = standing.HeadAt,
             ReadsAfterEnd = standing.ReadsAfterEnd,
         };
-        var state = ToWire(standing.State);
-        if (state is { Manifest: UnnamedState }) wire.Conference = state.Content;
+        var state = RoomWire.ToWire(standing.State);
+        if (state is { Manifest: RoomWire.UnnamedState }) wire.Conference = state.Content;
         else wire.State = state;
         return wire;
     }
@@ -163,12 +181,12 @@ internal static partial class RoomWire
     }
 
     private static EntityAnswer From(Wire.RoomAnswers.Types.Item wire) =>
-        wire.Failure > 0 ? new EntityAnswer(wire.Number, null, null, new EntityFailure((HostFailure)(wire.Failure - 1), wire.Text))
-        : wire.IsStanding ? new EntityAnswer(wire.Number, null, StandingFrom(wire))
+        wire.Failure > 0 ? EntityAnswer.Failed(wire.Number, new EntityFailure((HostFailure)(wire.Failure - 1), wire.Text))
+        : wire.IsStanding ? new EntityAnswer(wire.Number, StandingFrom(wire))
         : new EntityAnswer(wire.Number, ReplyFrom(wire));
 
     private static RoomStanding StandingFrom(Wire.RoomAnswers.Types.Item wire) =>
-        new(wire.Seq, wire.Head, wire.Members, StateFrom(wire.State, wire.HasConference ? wire.Conference : null))
+        new(wire.Seq, wire.Head, wire.Members, RoomWire.StateFrom(wire.State, wire.HasConference ? wire.Conference : null))
         {
             ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom,
             IsClosed = wire.Closed,
@@ -186,16 +204,24 @@ internal static partial class RoomWire
 
     private static Wire.RoomNews ToWire(EntityEvents news)
     {
-        var wire = new Wire.RoomNews { Room = news.Room, First = news.Items[0].Seq, Items = { Capacity = news.Items.Count } };
-        foreach (var item in news.Items)
-            wire.Items.Add(new Wire.RoomNews.Types.Item { Manifest = ManifestOf(item.Event), Event = ToWire(item.Event, item.AtUnixMs, item.MembersAfter) });
+        var wire = new Wire.RoomNews { Room = news.Key, First = news.Items[0].Seq, Items = { Capacity = news.Items.Count } };
+        for (var i = 0; i < news.Items.Count; i++)
+        {
+            var item = (RoomItem)news.Items[i];
+            wire.Items.Add(new Wire.RoomNews.Types.Item
+            {
+                Manifest = RoomWire.ManifestOf(item.Event),
+                Event = RoomWire.ToWire(item.Event, item.AtUnixMs, item.MembersAfter),
+            });
+        }
+
         return wire;
     }
 
     private static EntityEvents From(Wire.RoomNews wire)
     {
         var items = new RoomItem[wire.Items.Count];
-        for (var i = 0; i < items.Length; i++) items[i] = From(wire.Items[i].Manifest, wire.Items[i].Event).ToItem(wire.First + i);
+        for (var i = 0; i < items.Length; i++) items[i] = RoomWire.From(wire.Items[i].Manifest, wire.Items[i].Event).ToItem(wire.First + i);
         return new EntityEvents(wire.Room, items);
     }
 }

@@ -1,0 +1,119 @@
+using System.Data.Common;
+using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
+using Akka.Actor;
+
+namespace ActorCluster.Commands;
+
+/// <inheritdoc cref="IRoomStore" />
+internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<string> notice) : IRoomStore
+{
+    private readonly CallOrder<(string User, string Room)> _hiding = new();
+    private volatile ActorSystem? _system;
+
+    /// <summary>Its journal takes the writes; null while the node is no member.</summary>
+    public ActorSystem? System
+    {
+        get => _system;
+        set => _system = value;
+    }
+
+    public long OldestUnixMs => new DateTimeOffset(journal.OldestTicks(), TimeSpan.Zero).ToUnixTimeMilliseconds();
+
+    public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => ReadAsync(() => journal.ReadAsync(room, after, limit));
+
+    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0) => ReadAsync(async () =>
+    {
+        var rooms = await journal.Lists.OfAsync(user, skip).ConfigureAwait(false);
+        rooms = await journal.Unread.WithCountsAsync(user, rooms).ConfigureAwait(false);
+        return await journal.Mentions.WithCountsAsync(user, rooms).ConfigureAwait(false);
+    });
+
+    public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) => HostException.OfStoreAsync(async () =>
+    {
+        var readable = await journal.Lists.ReadableAsync(user, allowed).ConfigureAwait(false);
+        return await journal.Mentions.ListAsync(user, readable, before, limit).ConfigureAwait(false);
+    });
+
+    public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false) =>
+        ReadAsync(() => journal.Lists.MembersAsync(room, behind, limit, invited));
+
+    public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") => ReadAsync(() => journal.Conversations.BlockedByAsync(user, other));
+
+    public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) =>
+        ReadAsync(() => journal.Lists.BlockedInvitations.OfAsync(user, room));
+
+    public async Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer)
+    {
+        using var turn = _hiding.Enter((command.User, room));
+        await turn.Ready.ConfigureAwait(false);
+        var reply = await answer.ConfigureAwait(false);
+        if (reply.Refusal != RoomRefusal.None || reply.Members == 0) return true;
+        if (command is LeaveCommand) return await WriteAsync(journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
+
+        // A join with an event may be a retry, and must not undo a later leave. An earlier one comes from the next owner of an erased id.
+        var before = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
+        if (before == 1) return true;
+
+        // Pages join every room that they list, so most joins must not write.
+        if (await ReadAsync(() => journal.Conversations.HidersAsync(room, before)).ConfigureAwait(false) is not { } hiders) return false;
+        if (!hiders.Contains(command.User)) return true;
+        if (!await WriteAsync(journal.Conversations.Show(room, command.User, before)).ConfigureAwait(false)) return false;
+        notice(command.User);
+        return true;
+    }
+
+    public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) => ReadAsync(() => journal.Catalog.FindAsync(room));
+
+    public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) => ReadAsync(() => journal.Catalog.ListAsync(after, limit));
+
+    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) => ReadAsync(() => journal.Catalog.ListPublicAsync(after, limit));
+
+    public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
+        ReadAsync(() => journal.Names.OfAsync(users));
+
+    public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
+
+    public Task<bool> ReadUpToAsync(string room, string user, long seq) => WriteAsync(journal.Rows.Read(room, user, seq));
+
+    private async Task<bool> WriteAsync(StoreStatement statement)
+    {
+        if (_system is not { } system) return false;
+        try
+        {
+            await JournalStore.Of(system).WriteAsync(new StatementWork(statement, CancellationToken.None)).ConfigureAwait(false);
+            return true;
+        }
+        catch (Exception e) when (IsOfTheStore(e))
+        {
+            ThrowIfPermanent(e);
+            return false;
+        }
+    }
+
+    private async Task<IReadOnlyList<T>?> ReadAsync<T>(Func<Task<List<T>>> read)
+    {
+        try
+        {
+            return await read().ConfigureAwait(false);
+        }
+        catch (Exception e) when (IsOfTheStore(e))
+        {
+            if (node.NotStarted is { } advice) throw new HostException(HostFailure.NotStarted, advice);
+            ThrowIfPermanent(e);
+            return null;
+        }
+    }
+
+    /// <exception cref="HostException">Asking again would not help.</exception>
+    private static void ThrowIfPermanent(Exception cause)
+    {
+        if (HostException.OfStore(cause) is { IsRetryable: false } final) throw final;
+    }
+
+    private static bool IsOfTheStore(Exception cause) => cause is DbException or TimeoutException or IOException;
+}

@@ -1,0 +1,104 @@
+using ActorCluster.Common;
+using ActorCluster.Membership;
+using Akka.Actor;
+
+namespace ActorCluster.Entities;
+
+/// <summary>Puts together what a node needs to call, follow and host entities, and runs their timer. Thread-safe.</summary>
+internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
+{
+    private const int ConfirmEveryMs = 2_000;
+    private const int SubscriptionsPerTick = 250;
+
+    /// <summary>While many calls wait, their entities are to recover first.</summary>
+    private const int SubscriptionsPerBusyTick = 25;
+
+    private static readonly TimeSpan s_tickEvery = TimeSpan.FromMilliseconds(50);
+
+    private readonly EntitySubscriptions _subscriptions;
+    private readonly ITimer _timer;
+    private int _ticking;
+    private long _confirmAtMs;
+
+    public EntityHost(INodeView node, CallLimits limits, EntityJournal journal, TimeProvider clock, Meters? meters)
+    {
+        var batches = new BatchSender();
+        var outbox = new CallOutbox(Regions.Tell, (home, batch) => home.Actor.Tell(batch, batches.Self));
+        var routes = new ShardRoutes(outbox, key => Regions.ShardOf(key));
+        _subscriptions = new EntitySubscriptions(routes, limits.PassivateAfter);
+        routes.Ahead = key => _subscriptions.TakeDue(key, EntityCalls.NowMs);
+        Limits = limits;
+        Setup = new EntitySetup(journal, batches, clock);
+        Calls = new EntityCalls(node, limits, Regions, routes, journal.Health) { Meters = meters };
+        Inbox = new EntityInbox(Regions, Calls, routes, _subscriptions, batches);
+        _timer = TimeProvider.System.CreateTimer(_ => Tick(), null, s_tickEvery, s_tickEvery);
+    }
+
+    public event Action? WentBack;
+
+    /// <summary>Raised 20 times a second while the node is a member, with the time of <see cref="EntityCalls.NowMs"/>.</summary>
+    public event Action<long>? Ticked;
+
+    public CallLimits Limits { get; }
+
+    public EntityRegions Regions { get; } = new();
+
+    /// <summary>For the actors of the entities that this node hosts.</summary>
+    public EntitySetup Setup { get; }
+
+    public EntityCalls Calls { get; }
+
+    public EntityInbox Inbox { get; }
+
+    /// <summary>The node is a member, and its regions are connected.</summary>
+    public void Start(ActorSystem system, IActorRef inbox)
+    {
+        Inbox.Open(inbox, system.Log);
+        Tick();
+    }
+
+    public void Follow(string key, IEntityListener listener) => _subscriptions.Follow(key, listener, EntityCalls.NowMs);
+
+    public void Unfollow(string key, IEntityListener listener)
+    {
+        if (_subscriptions.Unfollow(key, listener, EntityCalls.NowMs) is { } owner && Regions.Inbox is { } inbox)
+            owner.Tell(new EntitySubscribe(key, Stop: true), inbox);
+    }
+
+    /// <summary>The actors first, so that a subscriber who reads again finds none that remembers too much.</summary>
+    public void StoreWentBack()
+    {
+        Setup.Journal.WentBack();
+        WentBack?.Invoke();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        Regions.Inbox = null;
+        await _timer.DisposeAsync().ConfigureAwait(false);
+        Calls.Close();
+    }
+
+    private void Tick()
+    {
+        if (Interlocked.Exchange(ref _ticking, 1) != 0) return;
+        try
+        {
+            var now = EntityCalls.NowMs;
+            Calls.Tick(now);
+            if (Regions.Inbox is null) return;
+            _subscriptions.AskSome(Calls.Count > 2 * SubscriptionsPerTick ? SubscriptionsPerBusyTick : SubscriptionsPerTick, now);
+            if (now >= _confirmAtMs)
+            {
+                _confirmAtMs = now + ConfirmEveryMs;
+                Setup.Batches.Confirm();
+            }
+
+            Ticked?.Invoke(now);
+        }
+        finally
+        {
+            Volatile.Write(ref _ticking, 0);
+        }
+    }
+}

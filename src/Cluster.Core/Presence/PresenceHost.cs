@@ -1,0 +1,99 @@
+using ActorCluster.Entities;
+using Akka.Actor;
+using Akka.Cluster;
+
+namespace ActorCluster.Presence;
+
+/// <inheritdoc cref="IPresenceHost" />
+internal sealed class PresenceHost : IPresenceHost
+{
+    private readonly EntityHost _entities;
+    private readonly PresenceHoldings _holdings = new();
+    private readonly PresenceWatches _watches = new();
+    private volatile UniqueAddress? _self;
+
+    public PresenceHost(EntityHost entities)
+    {
+        _entities = entities;
+        entities.Ticked += Announce;
+    }
+
+    /// <summary>A user with a connection here was sent a <see cref="Notice"/>.</summary>
+    public event Action<string>? Noticed;
+
+    public EntityRegion Region { get; } = new("WithPresence()");
+
+    /// <summary>The node is a member.</summary>
+    public void Start(UniqueAddress self) => _self = self;
+
+    /// <summary>Reaches the nodes on which a user has connections. It may get lost.</summary>
+    public void Notice(string user) => Tell(new PresenceNotice(PresenceRegion.BucketOf(user), user));
+
+    public void Connected(string user) => _holdings.Change(user, +1);
+
+    public void Disconnected(string user) => _holdings.Change(user, -1);
+
+    public async Task<IReadOnlyList<PersonPresence>> PresenceOfAsync(IReadOnlyCollection<string> users)
+    {
+        if (users.Count == 1) return await AskAsync(PresenceRegion.BucketOf(users.First()), users).ConfigureAwait(false);
+        var asked = users.Distinct(StringComparer.Ordinal).GroupBy(PresenceRegion.BucketOf, AskAsync);
+        var answers = await Task.WhenAll(asked).ConfigureAwait(false);
+        return [.. answers.SelectMany(people => people).OrderBy(person => person.User, StringComparer.Ordinal)];
+    }
+
+    public async Task<bool> SetPresenceAsync(string user, Availability show, string text)
+    {
+        await SendAsync(WordOf(user, show, text)).ConfigureAwait(false);
+        return true;
+    }
+
+    /// <summary>Deletes a user's status, and the time when they were seen last.</summary>
+    /// <exception cref="HostException">There was no answer.</exception>
+    public Task EraseAsync(string user) => SendAsync(WordOf(user, Availability.Available, "") with { Erases = true });
+
+    public void Watch(IPresenceListener listener, IReadOnlyList<string> users) => _watches.Set(listener, users);
+
+    /// <summary>Takes a message of this node's inbox; false if it is none of presence.</summary>
+    public bool TryReceive(object message, IActorRef sender)
+    {
+        switch (message)
+        {
+            case PresenceNotice notice:
+                Noticed?.Invoke(notice.User);
+                return true;
+            case PresenceAnswer answer:
+                _entities.Calls.Answered(answer.Number, answer.People);
+                return true;
+            case PresenceNews news:
+                _watches.News(news);
+                return true;
+            case PresenceRequest request:
+                if (_entities.Regions.Inbox is not null) sender.Tell(_holdings.Answer(request.Bucket, _self!));
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    private PresenceWord WordOf(string user, Availability show, string text) =>
+        new(PresenceRegion.BucketOf(user), _entities.Calls.NextNumber(), user, show, text);
+
+    private Task<IReadOnlyList<PersonPresence>> SendAsync(PresenceWord word) =>
+        _entities.Calls.AskAsync<IReadOnlyList<PersonPresence>>(Region, word.Bucket, word.Number, word);
+
+    private Task<IReadOnlyList<PersonPresence>> AskAsync(string bucket, IEnumerable<string> users)
+    {
+        var number = _entities.Calls.NextNumber();
+        return _entities.Calls.AskAsync<IReadOnlyList<PersonPresence>>(Region, bucket, number, new PresenceQuestion(bucket, number, [.. users]));
+    }
+
+    private void Announce(long nowMs)
+    {
+        if (Region.Actor is null) return;
+        var now = TimeSpan.FromMilliseconds(nowMs);
+        foreach (var held in _holdings.News(_self!, now)) Tell(held);
+        foreach (var watch in _watches.Due(now)) Tell(watch);
+    }
+
+    private void Tell(object message) => _entities.Regions.Tell(Region, message);
+}

@@ -1,0 +1,15 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Tests.Rooms;
+
+internal static class RoomAnswers
+{
+    extension(EntityAnswer answer)
+    {
+        public RoomReply? Reply => answer.Result as RoomReply;
+
+        public RoomStanding? Standing => answer.Result as RoomStanding;
+    }
+}
