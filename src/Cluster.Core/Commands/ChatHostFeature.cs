@@ -36,7 +36,7 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
     public override void Joining(NodeContext context, MembershipAgent membership)
     {
         ClientSessions.Serve(context.System, node, _transports);
-        life.StoreWentBack += Host.Entities.StoreWentBack;
+        membership.StoreLostCommits += Host.Entities.StoreWentBack;
     }
 
     public override Task StartRegionsAsync(NodeContext context)

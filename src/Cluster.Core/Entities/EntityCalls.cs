@@ -164,7 +164,7 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
         var (kind, why) = call.LastFailure is { } failure ? (failure.Kind, failure.Text)
             : regions.Inbox is null ? (HostFailure.Unavailable, "This node is no member yet.")
             : call.Region?.WithoutHosts() is { } nobody ? (HostFailure.Unavailable, nobody)
-            : node.State == HostState.StoreAway ? (HostFailure.StoreUnavailable, "The database is unavailable.")
+            : node.State == HostState.StoreUnavailable ? (HostFailure.StoreUnavailable, "The database is unavailable.")
             : (HostFailure.Timeout, $"{NameOf(call)} did not answer.");
         var hint = StoreErrors.AdviceOn($"{why} {node.StoreFault}");
         call.Fail(kind, $"{why.TrimEnd('.')}. {givenUp}; the call may have taken effect.{hint}");

@@ -14,10 +14,12 @@ internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key,
     private const int AskAgainAfterMs = 250;
 
     private readonly SemaphoreSlim _changed = new(0, 1);
-    private long? _cursor = after;
 
     /// <summary>The time of the last event that it has read; 0 for none.</summary>
     private long _at;
+
+    /// <summary>How far it has read; null before that is known.</summary>
+    public long? Cursor { get; private set; } = after;
 
     /// <summary>The events in order and without a gap, but for those that the retention has deleted. Call it once.</summary>
     /// <exception cref="InvalidDataException">A newer release wrote one of them.</exception>
@@ -35,7 +37,7 @@ internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key,
                 relay.Remove(this);
             }
 
-            if (_cursor is { } cursor) _cursor = await RewindAsync(cursor, cancel).ConfigureAwait(false);
+            if (Cursor is { } cursor) Cursor = await RewindAsync(cursor, cancel).ConfigureAwait(false);
             _at = 0;
         }
     }
@@ -61,14 +63,14 @@ internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key,
         {
             items.Clear();
             var revision = relay.Revision;
-            var isHere = relay.TryRead(_cursor ?? long.MaxValue, items, PageItems, out var last);
-            _cursor ??= last;
+            var isHere = relay.TryRead(Cursor ?? long.MaxValue, items, PageItems, out var last);
+            Cursor ??= last;
             if (!isHere && last is not null)
             {
-                if (await relay.ReadAsync(_cursor!.Value, PageItems).WaitAsync(cancel).ConfigureAwait(false) is not { } read)
+                if (await relay.ReadAsync(Cursor!.Value, PageItems).WaitAsync(cancel).ConfigureAwait(false) is not { } read)
                     await Task.Delay(ReadAgainAfterMs, cancel).ConfigureAwait(false);
                 else if (read.Count > 0) items.AddRange(read);
-                else if (!relay.IsOutdated) _cursor = last; // The retention has removed all that lay between.
+                else if (!relay.IsOutdated) Cursor = last; // The retention has removed all that lay between.
             }
 
             foreach (var item in items)
@@ -76,7 +78,7 @@ internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key,
                 if (relay.IsOutdated) yield break;
                 if (relay.Revision != revision) break; // The caller may take long for each item, so the rest is read again.
                 yield return item;
-                _cursor = item.Seq;
+                Cursor = item.Seq;
                 _at = item.AtUnixMs;
             }
 

@@ -1,4 +1,5 @@
 using ActorCluster.Commands;
+using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
 

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
 

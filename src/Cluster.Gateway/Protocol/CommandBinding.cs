@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorCluster.Commands;
+using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;

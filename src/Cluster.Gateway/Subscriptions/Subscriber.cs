@@ -51,7 +51,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
             StreamPosition.OwnJoin => standing.JoinedSeq,
             _ => from.After,
         };
-        var shared = await Relays.SharedAsync(room, claimed, from.At, standing).ConfigureAwait(false);
+        var shared = await Relays.SharedAsync(room, claimed, from.At, standing.Bounds).ConfigureAwait(false);
         var readable = access.Clamp(shared);
         var after = from.Newest < 0 ? readable : Math.Max(readable, standing.Head - from.Newest);
         return Result.Of(new StreamStart(access, after, rechecks)

@@ -1,3 +1,4 @@
+using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;

@@ -114,7 +114,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
         _older = "node2";
         _host.Start(Sys, TestActor, null);
         _ = SayAsync("raku");
-        Assert.Equal("raku", (await ExpectMsgAsync<RoomCall>(Soon)).Room);
+        Assert.Equal("raku", (await ExpectMsgAsync<RoomCall>(Soon)).Key);
     }
 
     [Fact]

@@ -15,7 +15,7 @@ public sealed class CallOutboxTests
         {
             var calls = message is RoomCall one ? [one] : ((EntityCallBundle)wire.Read("room.calls.v1", wire.Write(message))).Calls;
             if (sent.IsEmpty) foreach (var number in Enumerable.Range(1, 101)) outbox.Add(Call(number <= 100 ? "raku" : "cro", number));
-            sent.Enqueue($"{message.Room} {calls[0].Number}-{calls[^1].Number}");
+            sent.Enqueue($"{message.Key} {calls[0].Number}-{calls[^1].Number}");
         }, (_, _) => Assert.Fail("No node was named."));
 
         outbox.Add(Call("raku", 0));

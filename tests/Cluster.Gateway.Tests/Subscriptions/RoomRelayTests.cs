@@ -38,9 +38,9 @@ public sealed class RoomRelayTests : IDisposable
         await SayAsync();
         await SayAsync();
         Room.Keep(newest: 0);
-        using var reader = new RelayReader();
+        using var reader = new RelayReader<RoomItem>(_relays, "r", after: 0);
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        var items = reader.ReadAsync(_relays.Follow("r", reader), after: 0, limit.Token).GetAsyncEnumerator();
+        var items = reader.ReadAsync(limit.Token).GetAsyncEnumerator();
 
         var next = Task.Run(async () => await items.MoveNextAsync());
         await Eventually.IsAsync("the reader has passed them", () => reader.Cursor == 2, () => $"{reader.Cursor}", TimeSpan.FromSeconds(10));
@@ -125,11 +125,11 @@ public sealed class RoomRelayTests : IDisposable
     [Fact]
     public async Task A_slow_reader_does_not_get_what_was_erased_while_it_waited()
     {
-        using var reader = new RelayReader();
-        var relay = _relays.Follow("r", reader);
+        using var reader = new RelayReader<RoomItem>(_relays, "r", after: 0);
+        _ = new Follower(_relays); // So that the relay has the events in memory.
         await SayAsync();
         await SayAsync();
-        await using var items = reader.ReadAsync(relay, after: 0, TestContext.Current.CancellationToken).GetAsyncEnumerator();
+        await using var items = reader.ReadAsync(TestContext.Current.CancellationToken).GetAsyncEnumerator();
         await items.MoveNextAsync();
 
         await Room.Execute(new DeleteCommand("ada", 2), new CommandId(Client, ++_said), IRoomHost.Unordered);

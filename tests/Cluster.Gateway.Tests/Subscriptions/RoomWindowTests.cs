@@ -189,7 +189,7 @@ public class RoomWindowTests
     {
         var stream = new RoomWindow();
         stream.Subscribed(head: 2_000, count: 3);
-        stream.Committed([new(2_001, new EditedEvent("ada", 10, "secret") { Data = "1" }, 1), new(2_002, new DeletedEvent("ada", 10), 2)]);
+        stream.Committed([new RoomItem(2_001, new EditedEvent("ada", 10, "secret") { Data = "1" }, 1), new RoomItem(2_002, new DeletedEvent("ada", 10), 2)]);
 
         var items = new List<RoomItem>();
         stream.TryRead(2_000, items, 10);

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
+using ActorCluster.Conferences;
 using ActorCluster.Sessions;
 using Microsoft.AspNetCore.SignalR.Client;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
+using ActorCluster.Conferences;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
