@@ -62,9 +62,9 @@ project readers/Manual "$(ours Gateway SignalR)
   <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
   $(printf '<PackageReference Include="Microsoft.%s" Version="10.0.15" />' AspNetCore.{Mvc.Testing,OpenApi})
   <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
-  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Feed,Gateway,Hosting,Jobs,Presence,SignalR,Users} \
+  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Entities,Feed,Gateway,Hosting,Jobs,Presence,SignalR,Users} \
     Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence.Sql.Hosting,Remote.Hosting} \
-    Microsoft.{AspNetCore.Mvc.Testing,AspNetCore.SignalR,EntityFrameworkCore} System.Security.Claims System.Text.Json)
+    Microsoft.{AspNetCore.Mvc.Testing,AspNetCore.SignalR,EntityFrameworkCore} System.Security.Claims System.Text.Json{,.Serialization})
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/build/package/README.md" >readers/Manual/Program.cs
 awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \

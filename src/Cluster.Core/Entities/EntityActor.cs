@@ -9,7 +9,7 @@ namespace ActorCluster.Entities;
 
 /// <summary>The persistent actor of an entity: commits what its kind decides, and only then replies and tells subscribers.</summary>
 /// <remarks>It goes on deciding while it writes, so a busy entity's events share a commit. The journal's primary key fences a former owner.</remarks>
-internal abstract class EntityActor : UntypedPersistentActor
+internal abstract class EntityActor : PersistentActor
 {
     private const int PendingMax = 16_384;
 
@@ -105,19 +105,24 @@ internal abstract class EntityActor : UntypedPersistentActor
         return base.AroundReceive(receive, message);
     }
 
-    protected sealed override void OnRecover(object message)
+    /// <returns>False for a snapshot that is not taken. Akka.Persistence then replays from the first event.</returns>
+    protected sealed override bool ReceiveRecover(object message)
     {
-        if (message is RecoveryCompleted)
-        {
-            Recovered();
-            return;
-        }
-
-        if (_state != EntityState.Recovering) return;
         try
         {
-            if (message is SnapshotOffer offer) _memory.Restore(offer.Snapshot, SnapshotSeq = offer.Metadata.SequenceNr);
-            else _memory.Replay(message, LastSequenceNr);
+            switch (message)
+            {
+                case RecoveryCompleted:
+                    Recovered();
+                    break;
+                case SnapshotOffer offer:
+                    if (!_memory.TryRestore(offer.Snapshot, offer.Metadata.SequenceNr)) return false;
+                    SnapshotSeq = offer.Metadata.SequenceNr;
+                    break;
+                case var stored when _state == EntityState.Recovering:
+                    _memory.Replay(stored, LastSequenceNr);
+                    break;
+            }
         }
         catch (InvalidDataException cause)
         {
@@ -125,6 +130,13 @@ internal abstract class EntityActor : UntypedPersistentActor
             _state = EntityState.Rejecting;
             _rejection = Faulted($"cannot be read at event {LastSequenceNr}: {cause.Message}");
         }
+
+        return true;
+    }
+
+    protected sealed override void Unhandled(object message)
+    {
+        if (message is not SnapshotOffer) base.Unhandled(message);
     }
 
     protected sealed override void OnRecoveryFailure(Exception reason, object? message = null)
@@ -135,10 +147,11 @@ internal abstract class EntityActor : UntypedPersistentActor
         RejectStashed(_rejection!);
     }
 
-    protected sealed override void OnCommand(object message)
+    protected sealed override bool ReceiveCommand(object message)
     {
         Handle(message, Sender);
         EndTurn();
+        return true;
     }
 
     /// <summary>What was decided after the failed events rests on them, so Akka.Persistence stops the actor.</summary>

@@ -97,7 +97,7 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
 
     private Task<T> Begin<T>(PendingCall<T> call)
     {
-        if (regions.Inbox is not null && call.Region is { Actor: null } absent) return Task.FromException<T>(absent.NotHosted());
+        if (call.Region is { IsAbsent: true } absent) return Task.FromException<T>(absent.NotHosted());
         if (!_calls.TryAdd(call))
         {
             return Task.FromException<T>(_calls.IsClosed

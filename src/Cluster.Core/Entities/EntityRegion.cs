@@ -7,9 +7,13 @@ namespace ActorCluster.Entities;
 internal sealed class EntityRegion(string enabledBy)
 {
     private volatile Started? _started;
+    private volatile bool _isAbsent;
 
     /// <summary>The region or its proxy; null until it has started, and if this node lacks it.</summary>
     public IActorRef? Actor => _started?.Actor;
+
+    /// <summary>This node has started without it.</summary>
+    public bool IsAbsent => _isAbsent;
 
     /// <summary>The region of a node that leaves stops before the node does.</summary>
     public bool IsRunning => _started is { Ended.IsCompleted: false };
@@ -26,7 +30,11 @@ internal sealed class EntityRegion(string enabledBy)
     public HostException NotHosted() => new(HostFailure.NotHosted, $"This server does not host that. Call {enabledBy} inside AddAkka.");
 
     /// <summary>The region was started, or started again; null if this node lacks it.</summary>
-    public void Connect(IActorRef? region) => _started = region is null ? null : new Started(region, region.WatchAsync());
+    public void Connect(IActorRef? region)
+    {
+        _started = region is null ? null : new Started(region, region.WatchAsync());
+        _isAbsent = region is null;
+    }
 
     private sealed record Started(IActorRef Actor, Task Ended);
 }

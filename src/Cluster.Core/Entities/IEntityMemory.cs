@@ -19,9 +19,9 @@ internal interface IEntityMemory
     /// <exception cref="InvalidDataException">It cannot be read or applied, or earlier events are missing.</exception>
     void Replay(object stored, long seq);
 
-    /// <summary>Takes a snapshot into an empty memory.</summary>
+    /// <summary>Takes a snapshot into an empty memory. False if all events are to be replayed instead.</summary>
     /// <exception cref="InvalidDataException">It cannot be read.</exception>
-    void Restore(object snapshot, long seq);
+    bool TryRestore(object snapshot, long seq);
 
     /// <summary>An immutable snapshot as of <see cref="Head"/>; null if none can be made.</summary>
     IReplacesOlder? Save(long nowUnixMs);

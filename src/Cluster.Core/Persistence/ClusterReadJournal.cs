@@ -50,7 +50,8 @@ public sealed class ClusterReadJournal :
 
     private static Source<string, NotUsed> Own(Source<string, NotUsed> ids) => ids.Where(id => !JournalSchema.IsOfARoom(id));
 
-    private static Source<EventEnvelope, NotUsed> Own(Source<EventEnvelope, NotUsed> events) => events.Where(e => e.Event is not IWire);
+    private static Source<EventEnvelope, NotUsed> Own(Source<EventEnvelope, NotUsed> events) =>
+        events.Where(envelope => envelope.Event is not IWire || !JournalSchema.IsOfARoom(envelope.PersistenceId));
 
     /// <summary>Made by Akka.</summary>
     internal sealed class Provider(ExtendedActorSystem system, Config config) : IReadJournalProvider

@@ -34,7 +34,8 @@ internal static class LinkWire
             {
                 EntityEvents news => new Wire.RoomMail.Types.Item { News = (Wire.RoomNews)(news.Encoded ??= ToWire(news)) },
                 EntityAnswers answers => new() { Answers = ToWire(answers) },
-                RoomCall call => new() { Call = ToWire(call) },
+                EntityCall call => new() { Call = CallToWire(call) },
+                JsonQuery query => new() { Query = JsonWire.ToWire(query) },
                 EntityCallBundle calls => new() { Calls = ToWire(calls) },
                 RoomQuestion question => new() { Question = ToWire(question) },
                 EntitySubscribe listen => new() { Listen = ToWire(listen) },
@@ -69,7 +70,8 @@ internal static class LinkWire
     {
         { News: { } news } => From(news),
         { Answers: { } answers } => From(answers),
-        { Call: { } call } => From(call),
+        { Call: { } call } => CallFrom(call),
+        { Query: { } query } => JsonWire.From(query),
         { Calls: { } calls } => From(calls),
         { Question: { } question } => From(question),
         { Listen: { } listen } => From(listen),
@@ -80,9 +82,13 @@ internal static class LinkWire
         _ => null,
     };
 
-    private static Wire.RoomCallBundle ToWire(EntityCallBundle bundle) => new() { Calls = { bundle.Calls.Select(call => ToWire((RoomCall)call)) } };
+    private static Wire.RoomCallBundle ToWire(EntityCallBundle bundle) => new() { Calls = { bundle.Calls.Select(CallToWire) } };
 
-    private static EntityCallBundle From(Wire.RoomCallBundle wire) => new([.. wire.Calls.Select(From)]);
+    private static EntityCallBundle From(Wire.RoomCallBundle wire) => new([.. wire.Calls.Select(CallFrom)]);
+
+    private static Wire.RoomCall CallToWire(EntityCall call) => call is JsonCall json ? new() { Entity = JsonWire.ToWire(json) } : ToWire((RoomCall)call);
+
+    private static EntityCall CallFrom(Wire.RoomCall wire) => wire.Entity is { } json ? JsonWire.From(json) : From(wire);
 
     private static Wire.RoomQuestion ToWire(RoomQuestion question) =>
         new() { Room = question.Key, Number = question.Number, User = question.User, WithState = question.WithState };
@@ -125,8 +131,8 @@ internal static class LinkWire
         wire.Number = call.Number;
         wire.User = call.Command.User;
         wire.Admin = call.Command.IsAdmin;
-        wire.ClientHigh = RoomWire.High(call.Id.Client);
-        wire.ClientLow = RoomWire.Low(call.Id.Client);
+        wire.ClientHigh = ClientWire.High(call.Id.Client);
+        wire.ClientLow = ClientWire.Low(call.Id.Client);
         wire.ClientSeq = call.Id.Sequence;
         wire.After = call.After;
         wire.Trace = call.Trace;
@@ -138,7 +144,7 @@ internal static class LinkWire
     private static RoomCall From(Wire.RoomCall wire)
     {
         var command = RoomCodecs.All.OfCommand(wire.Kind).Read(wire);
-        var id = new CommandId(RoomWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
+        var id = new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
         if (wire.Admin || wire.Fingerprint != 0) command = command with { IsAdmin = wire.Admin, MarkAsSent = wire.Fingerprint, HasKey = wire.HasKey };
         return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
     }
@@ -147,6 +153,7 @@ internal static class LinkWire
     {
         { Result: RoomReply reply } => ToWire(answer.Number, reply),
         { Result: RoomStanding standing } => ToWire(answer.Number, standing),
+        { Result: JsonResult json } => new() { Number = answer.Number, Entity = JsonWire.ToWire(json) },
         _ => new() { Number = answer.Number, Failure = (int)answer.Failure!.Kind + 1, Text = answer.Failure.Text },
     };
 
@@ -182,6 +189,7 @@ internal static class LinkWire
 
     private static EntityAnswer From(Wire.RoomAnswers.Types.Item wire) =>
         wire.Failure > 0 ? EntityAnswer.Failed(wire.Number, new EntityFailure((HostFailure)(wire.Failure - 1), wire.Text))
+        : wire.Entity is { } json ? new EntityAnswer(wire.Number, JsonWire.From(json))
         : wire.IsStanding ? new EntityAnswer(wire.Number, StandingFrom(wire))
         : new EntityAnswer(wire.Number, ReplyFrom(wire));
 
@@ -205,23 +213,21 @@ internal static class LinkWire
     private static Wire.RoomNews ToWire(EntityEvents news)
     {
         var wire = new Wire.RoomNews { Room = news.Key, First = news.Items[0].Seq, Items = { Capacity = news.Items.Count } };
-        for (var i = 0; i < news.Items.Count; i++)
-        {
-            var item = (RoomItem)news.Items[i];
-            wire.Items.Add(new Wire.RoomNews.Types.Item
-            {
-                Manifest = RoomWire.ManifestOf(item.Event),
-                Event = RoomWire.ToWire(item.Event, item.AtUnixMs, item.MembersAfter),
-            });
-        }
-
+        for (var i = 0; i < news.Items.Count; i++) wire.Items.Add(ToWire(news.Items[i]));
         return wire;
     }
 
+    private static Wire.RoomNews.Types.Item ToWire(EntityItem item) => item is RoomItem { Event: var happened, MembersAfter: var members }
+        ? new() { Manifest = RoomWire.ManifestOf(happened), Event = RoomWire.ToWire(happened, item.AtUnixMs, members) }
+        : new() { Entity = JsonWire.ToWire((JsonItem)item) };
+
     private static EntityEvents From(Wire.RoomNews wire)
     {
-        var items = new RoomItem[wire.Items.Count];
-        for (var i = 0; i < items.Length; i++) items[i] = RoomWire.From(wire.Items[i].Manifest, wire.Items[i].Event).ToItem(wire.First + i);
+        var items = new EntityItem[wire.Items.Count];
+        for (var i = 0; i < items.Length; i++) items[i] = From(wire.Items[i], wire.First + i);
         return new EntityEvents(wire.Room, items);
     }
+
+    private static EntityItem From(Wire.RoomNews.Types.Item wire, long seq) =>
+        wire.Entity is { } json ? JsonWire.From(json, seq) : RoomWire.From(wire.Manifest, wire.Event).ToItem(seq);
 }

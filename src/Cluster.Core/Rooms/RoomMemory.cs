@@ -47,7 +47,11 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
 
     void IEntityMemory.Replay(object stored, long seq) => Replay(stored as StoredEvent ?? throw JournalEvent.Unknown(stored), seq);
 
-    void IEntityMemory.Restore(object snapshot, long seq) => Restore(snapshot as RoomSnapshot ?? throw JournalEvent.Unknown(snapshot), seq);
+    bool IEntityMemory.TryRestore(object snapshot, long seq)
+    {
+        Restore(snapshot as RoomSnapshot ?? throw JournalEvent.Unknown(snapshot), seq);
+        return true;
+    }
 
     IReplacesOlder IEntityMemory.Save(long nowUnixMs) => Save(nowUnixMs);
 

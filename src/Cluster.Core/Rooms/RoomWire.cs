@@ -51,7 +51,7 @@ internal static class RoomWire
     public static StoredEvent From(string manifest, Wire.RoomEvent wire) => new(
         RoomCodecs.All.OfEvent(manifest).Read(wire),
         wire.AtUnixMs,
-        new CommandId(Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq),
+        new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq),
         wire.HasMembers ? wire.Members : null)
     {
         Messages = wire.HasMessages ? wire.Messages : null,
@@ -61,8 +61,8 @@ internal static class RoomWire
     private static Wire.RoomEvent ToWire(StoredEvent stored)
     {
         var wire = ToWire(stored.Event, stored.AtUnixMs, stored.Members);
-        wire.ClientHigh = High(stored.Command.Client);
-        wire.ClientLow = Low(stored.Command.Client);
+        wire.ClientHigh = ClientWire.High(stored.Command.Client);
+        wire.ClientLow = ClientWire.Low(stored.Command.Client);
         wire.ClientSeq = stored.Command.Sequence;
         wire.Mark = stored.Mark;
         if (stored.Messages is { } messages) wire.Messages = messages;
@@ -115,32 +115,14 @@ internal static class RoomWire
         }
         foreach (var (user, seq, role) in snapshot.Members)
             wire.Members.Add(new Wire.RoomSnapshot.Types.Member { User = user, JoinedSeq = seq, Role = role - RoomRole.Member });
-        foreach (var saved in snapshot.Clients)
-        {
-            var client = new Wire.RoomSnapshot.Types.Client
-            {
-                High = High(saved.Client),
-                Low = Low(saved.Client),
-                LowWater = saved.LowWater,
-                LastUnixMs = saved.LastUnixMs,
-            };
-            var hasMarks = saved.Commands.Any(c => c.Mark != 0);
-            foreach (var (sequence, seq, members, mark) in saved.Commands)
-            {
-                client.Commands.Add(sequence);
-                client.Seqs.Add(seq);
-                client.Members.Add(members);
-                if (hasMarks) client.Marks.Add(mark);
-            }
-            wire.Clients.Add(client);
-        }
+        wire.Clients.Add(snapshot.Clients.Select(ClientWire.ToWire));
         return wire;
     }
 
     private static RoomSnapshot From(Wire.RoomSnapshot wire) => new(
         wire.CreatedBy.Length > 0 ? wire.CreatedBy : null,
         [.. wire.Members.Select(m => new RoomMember(m.User, m.JoinedSeq, RoomRole.Member + m.Role))],
-        [.. wire.Clients.Select(From)],
+        [.. wire.Clients.Select(ClientWire.From)],
         StateFrom(wire.State, wire.HasConference ? wire.Conference : null))
     {
         Messages = wire.Messages,
@@ -155,14 +137,4 @@ internal static class RoomWire
         Blockers = [.. wire.Blockers],
         FirstReadable = [.. wire.FirstReadable.Select(first => (first.Key, first.Value))],
     };
-
-    private static ClientCommands From(Wire.RoomSnapshot.Types.Client wire) => new(
-        Client(wire.High, wire.Low), wire.LowWater, wire.LastUnixMs,
-        [.. wire.Commands.Select((number, i) => new ExecutedCommand(number, wire.Seqs[i], wire.Members[i], wire.Marks.Count > i ? wire.Marks[i] : 0))]);
-
-    public static ClientId Client(ulong high, ulong low) => new(new UInt128(high, low));
-
-    public static ulong High(ClientId client) => (ulong)(client.Value >> 64);
-
-    public static ulong Low(ClientId client) => (ulong)client.Value;
 }

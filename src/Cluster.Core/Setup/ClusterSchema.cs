@@ -2,6 +2,7 @@ using ActorCluster.Admin;
 using ActorCluster.Backups;
 using ActorCluster.Conferences;
 using ActorCluster.Diagnostics;
+using ActorCluster.Entities;
 using ActorCluster.Feed;
 using ActorCluster.Jobs;
 using ActorCluster.Legacy;
@@ -23,7 +24,7 @@ internal static class ClusterSchema
         .. DatabaseCheck.Schema, .. JournalFeature.Tables, .. RoomsFeature.Tables, .. PresenceFeature.Tables, .. ConferencesFeature.Tables,
         .. JobsFeature.Tables, .. BackupsFeature.Tables, .. LegacyFeature.Tables, .. DiagnosticsFeature.Tables, .. AdminFeature.Tables,
         .. SearchFeature.Tables, .. UserDataFeature.Tables, .. UsageFeature.Tables,
-        .. FeedFeature.Tables,
+        .. FeedFeature.Tables, .. EntityKindsFeature.Tables,
     ];
 
     /// <summary>Prepares a database as a node's start does.</summary>

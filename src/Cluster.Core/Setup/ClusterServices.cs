@@ -5,6 +5,7 @@ using ActorCluster.Conferences;
 using ActorCluster.Controller;
 using ActorCluster.Controllers;
 using ActorCluster.Diagnostics;
+using ActorCluster.Entities;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Media;
@@ -27,8 +28,8 @@ public static class ClusterServices
 {
     /// <summary>
     /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>, <see cref="IJobs"/>,
-    /// <see cref="IClientSessions"/>, <see cref="IUserData"/> and <see cref="IDrains"/> for the actor system that <c>AddAkka</c> creates.
-    /// The gateway's <c>AddClusterGateway</c> includes it.
+    /// <see cref="IClientSessions"/>, <see cref="IUserData"/>, <see cref="IDrains"/> and <see cref="IEntities{TState, TCommand, TEvent}"/>
+    /// for the actor system that <c>AddAkka</c> creates. The gateway's <c>AddClusterGateway</c> includes it.
     /// </summary>
     /// <remarks>
     /// With <see cref="ClusterNodeExtensions.WithClusterNode"/> the host then starts its web server before the actor system, so that health
@@ -41,7 +42,8 @@ public static class ClusterServices
 
         services.AddClusterRuntime();
         services.AddFeature<OptionsFeature>().AddFeature<MembershipFeature>().AddFeature<RoomsFeature>().AddFeature<ChatHostFeature>()
-            .AddFeature<JobsFeature>().AddFeature<DiagnosticsFeature>().AddFeature<AdminFeature>();
+            .AddFeature<JobsFeature>().AddFeature<DiagnosticsFeature>().AddFeature<AdminFeature>().AddFeature<EntityKindsFeature>();
+        services.AddSingleton(typeof(IEntities<,,>), typeof(EntityClient<,,>));
         services.AddSingleton(provider => provider.GetRequiredService<NodeState>().Meters);
         AddRooms(services);
         AddMedia(services);

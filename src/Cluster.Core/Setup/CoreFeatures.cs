@@ -53,12 +53,13 @@ internal static class CoreFeatures
         var chat = new ChatFeature(state, rooms);
         var presence = new PresenceFeature(state, host.Presence);
         var conferences = new ConferencesFeature(state, rooms, host.Tell);
-        RegionFeature[] regions = [chat, presence, conferences];
+        List<RegionFeature> regions = [chat, presence, conferences];
         node.Add(new RoomsFeature(state, rooms, journal.Store, [chat, conferences]));
         node.Add(new MentionsFeature(state, roomJournal, journal.Store, chat));
         node.Add(new SearchFeature(state, host.Search, options.Search.Index, [chat, conferences]));
         foreach (var region in regions) node.Add(region);
         node.Add(new ChatHostFeature(state, host, chat, presence, conferences));
+        node.Add(new EntityKindsFeature(host.Entities, regions));
 
         node.Add(new NotificationsFeature(state, node.Controllers, options.Notify));
         var feed = node.Add(new FeedFeature(state, node.Controllers, roomJournal, presence));
@@ -74,7 +75,9 @@ internal static class CoreFeatures
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
         state.Capabilities.UnionWith([ConferenceWire.Guests, EntityBatch.Capability, FeedFeature.Capability]);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
-            .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(system, regions.SelectMany(region => region.WireTypes)));
+            .WithCustomSerializer(
+                "actorcluster", [typeof(IWire)],
+                system => new WireSerializer(system, [.. JsonWire.Types, .. regions.SelectMany(region => region.WireTypes)]));
     }
 
     private static RoomSettings RoomSettingsOf(ClusterOptions options) => new()

@@ -1,0 +1,96 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Schema;
+using System.Text.Json.Serialization.Metadata;
+
+namespace ActorCluster.Entities;
+
+/// <summary>One of the application's kinds of entity, for code that does not know its types.</summary>
+internal abstract class EntityKind(string name)
+{
+    /// <summary>Begins the keys of the application's entities. No other key has it.</summary>
+    private const char Mark = '\u0005';
+
+    private const string IdPrefix = "entity/";
+
+    private readonly string _keyPrefix = $"{Mark}{name}/";
+
+    public string Name => name;
+
+    public static string PersistenceIdOf(string key) => string.Concat(IdPrefix, key.AsSpan(1));
+
+    public static string KeyOfPersistenceId(string id) => id.StartsWith(IdPrefix, StringComparison.Ordinal) ? Mark + id[IdPrefix.Length..] : "";
+
+    /// <summary>For messages, such as "auction/lot-7".</summary>
+    public static string Describe(string key) => key[1..];
+
+    public string KeyOf(string id) => _keyPrefix + id;
+
+    public string IdOf(string key) => key[_keyPrefix.Length..];
+
+    public bool Has(string key) => key.StartsWith(_keyPrefix, StringComparison.Ordinal);
+
+    public abstract IJsonMemory NewMemory(string key);
+}
+
+/// <summary>The rules of a kind, with the JSON of its types. Thread-safe.</summary>
+internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
+    where TState : notnull
+    where TCommand : class
+    where TEvent : class
+{
+    private readonly JsonSerializerOptions _json;
+
+    /// <exception cref="InvalidOperationException">The commands or events have no stable names.</exception>
+    /// <exception cref="InvalidDataException">The initial state cannot be serialized.</exception>
+    public EntityKind(string name, IEntityRules<TState, TCommand, TEvent> rules, JsonSerializerOptions json)
+        : base(name)
+    {
+        _json = new JsonSerializerOptions(json);
+        _json.TypeInfoResolver ??= new DefaultJsonTypeInfoResolver();
+        _json.MakeReadOnly();
+        Rules = rules;
+        Commands = new JsonCodec<TCommand>(_json, "command");
+        Events = new JsonCodec<TEvent>(_json, "event");
+        InitialJson = WriteState(rules.Initial);
+        var shape = Encoding.UTF8.GetBytes(_json.GetJsonSchemaAsNode(typeof(TState)).ToJsonString());
+        StateVersion = $"{rules.StateVersion}:{Convert.ToHexStringLower(SHA256.HashData(shape), 0, 8)}";
+    }
+
+    public IEntityRules<TState, TCommand, TEvent> Rules { get; }
+
+    public JsonCodec<TCommand> Commands { get; }
+
+    public JsonCodec<TEvent> Events { get; }
+
+    public byte[] InitialJson { get; }
+
+    /// <summary>Also changes with the state's properties, since a snapshot would lack the value of a new one.</summary>
+    public string StateVersion { get; }
+
+    public override IJsonMemory NewMemory(string key) => new JsonMemory<TState, TCommand, TEvent>(this, IdOf(key));
+
+    /// <inheritdoc cref="JsonRoundTrip.Of" path="/exception" />
+    public byte[] WriteState(TState state) => JsonRoundTrip.Of(state, typeof(TState), _json, EntityLimits.StateBytes, "state").Json;
+
+    /// <inheritdoc cref="JsonRoundTrip.Read" path="/exception" />
+    public TState ReadState(byte[] json) => (TState)JsonRoundTrip.Read(json, typeof(TState), _json, "state");
+
+    /// <summary>Reads a stored event, of this version or an older one.</summary>
+    /// <exception cref="InvalidDataException">It is unknown, or does not fit its type.</exception>
+    public TEvent ReadEvent(NamedJson stored) => Events.Read(stored) ?? Upgrade(stored)
+        ?? throw new InvalidDataException($"No event is named '{stored.Name}'. Update this node, or read that name in Upgrade.");
+
+    private TEvent? Upgrade(NamedJson stored)
+    {
+        try
+        {
+            return Rules.Upgrade(stored.Name, JsonElement.Parse(stored.Json));
+        }
+        catch (Exception cause)
+        {
+            throw new InvalidDataException($"Upgrade has failed for the event '{stored.Name}': {cause.Message}", cause);
+        }
+    }
+}

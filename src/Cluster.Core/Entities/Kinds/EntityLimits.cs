@@ -1,0 +1,31 @@
+namespace ActorCluster.Entities;
+
+/// <summary>The sizes of the application's entities. Each message must fit into <see cref="FrameBudget.Bytes"/>.</summary>
+internal static class EntityLimits
+{
+    public const int NameCharacters = 128;
+    public const int TextCharacters = 1_000;
+    public const int MessageBytes = 32 * 1024;
+    public const int StateBytes = 100 * 1024;
+    public const int EventsPerCommand = 100;
+
+    /// <summary>For an id or a user.</summary>
+    /// <exception cref="ArgumentException">It is empty, too long or no plain text.</exception>
+    public static void ExpectName(string name, string parameter)
+    {
+        ArgumentNullException.ThrowIfNull(name, parameter);
+        if (name.Length is 0 or > NameCharacters || !IsPlainText(name))
+            throw new ArgumentException($"Give 1 to {NameCharacters} characters of well-formed text, without control characters.", parameter);
+    }
+
+    private static bool IsPlainText(string text)
+    {
+        for (var i = 0; i < text.Length; i++)
+        {
+            if (char.IsSurrogatePair(text, i)) i++;
+            else if (char.IsControl(text[i]) || char.IsSurrogate(text[i])) return false;
+        }
+
+        return true;
+    }
+}

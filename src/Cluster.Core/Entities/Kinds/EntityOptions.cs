@@ -1,0 +1,16 @@
+using System.Text.Json;
+
+namespace ActorCluster.Entities;
+
+/// <summary>Settings of a kind of entity. They must be the same on all nodes.</summary>
+public sealed class EntityOptions
+{
+    /// <summary>
+    /// Only members with this Akka.Cluster role host the entities, and each of them must have the kind. By default, the nodes that have
+    /// the kind host it.
+    /// </summary>
+    public string? Role { get; set; }
+
+    /// <summary>For states, commands and events. By default properties are in camel case, and types are found by reflection.</summary>
+    public JsonSerializerOptions Json { get; set; } = new(JsonSerializerDefaults.Web);
+}

@@ -1,0 +1,53 @@
+using System.Collections.Frozen;
+using System.Text.Json;
+using ActorCluster.Common;
+
+namespace ActorCluster.Entities;
+
+/// <summary>A command or an event, under its stable name.</summary>
+internal readonly record struct NamedJson(string Name, byte[] Json);
+
+/// <summary>Writes and reads the types that derive from one base type. It never creates a type that the base type does not list.</summary>
+internal sealed class JsonCodec<T>
+    where T : class
+{
+    private readonly JsonSerializerOptions _options;
+    private readonly string _noun;
+    private readonly FrozenDictionary<string, Type> _types;
+    private readonly FrozenDictionary<Type, string> _names;
+
+    /// <param name="options">The application's.</param>
+    /// <param name="noun">"command" or "event". It is also the name if <typeparamref name="T"/> is sealed.</param>
+    /// <exception cref="InvalidOperationException">The types have no stable names.</exception>
+    public JsonCodec(JsonSerializerOptions options, string noun)
+    {
+        _options = options;
+        _noun = noun;
+        var listed = options.GetTypeInfo(typeof(T)).PolymorphismOptions?.DerivedTypes ?? [];
+        if (listed.Count == 0 ? !typeof(T).IsSealed : listed.Any(type => type.TypeDiscriminator is not string name || !PlainName.Is(name)))
+        {
+            throw new InvalidOperationException(
+                $"Each {noun} needs a name that never changes. Put [JsonDerivedType(typeof(...), \"name\")] on {typeof(T).Name} for each; "
+                + $"{PlainName.Mend}.");
+        }
+
+        _types = listed.Count == 0
+            ? FrozenDictionary.Create(StringComparer.Ordinal, KeyValuePair.Create(noun, typeof(T)))
+            : listed.ToFrozenDictionary(type => (string)type.TypeDiscriminator!, type => type.DerivedType, StringComparer.Ordinal);
+        _names = _types.ToFrozenDictionary(named => named.Value, named => named.Key);
+    }
+
+    /// <exception cref="InvalidDataException">It has no name, is too large, or would not read back as it is.</exception>
+    public (NamedJson Written, T ReadBack) Write(T value)
+    {
+        if (!_names.TryGetValue(value.GetType(), out var name))
+            throw new InvalidDataException($"The {_noun} {value.GetType().Name} has no name. Add a JsonDerivedType to {typeof(T).Name}.");
+        var (json, readBack) = JsonRoundTrip.Of(value, value.GetType(), _options, EntityLimits.MessageBytes, _noun);
+        return (new NamedJson(name, json), (T)readBack);
+    }
+
+    /// <summary>Null if no type has that name.</summary>
+    /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>
+    public T? Read(NamedJson named) =>
+        _types.TryGetValue(named.Name, out var type) ? (T)JsonRoundTrip.Read(named.Json, type, _options, _noun) : null;
+}

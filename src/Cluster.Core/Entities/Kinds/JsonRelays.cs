@@ -1,0 +1,40 @@
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Entities;
+
+/// <summary>The relays of the application's entities on this node. Readers are told of an event that cannot be read.</summary>
+internal sealed class JsonRelays(EntityHost host) : EntityRelays<JsonItem>(host, static _ => { })
+{
+    /// <summary>A page of large events stays within a few megabytes.</summary>
+    private const int PageMax = 100;
+
+    private readonly EntityHost _host = host;
+
+    private readonly string _read = $"""
+        SELECT sequence_number, manifest, message FROM {host.Setup.Journal.Store.Table(JournalSchema.Journal)}
+        WHERE persistence_id = @id AND sequence_number > @after AND NOT deleted
+        ORDER BY sequence_number LIMIT @limit
+        """;
+
+    public override async Task<StreamBounds> BoundsAsync(string key)
+    {
+        var result = await _host.Calls.AskAsync<JsonResult>(new JsonQuery(key, _host.Calls.NextNumber(), WithState: false)).ConfigureAwait(false);
+        return new StreamBounds(1, result.Seq, result.HeadAt);
+    }
+
+    protected override async Task<IReadOnlyList<JsonItem>?> ReadJournalAsync(string key, long after, int limit)
+    {
+        var statement = new StoreStatement(_read, ("id", EntityKind.PersistenceIdOf(key)), ("after", after), ("limit", Math.Min(limit, PageMax)));
+        try
+        {
+            return await _host.Setup.Journal.Reader
+                .ReadAsync(statement, row => JsonRow.Read(row.GetString(1), row.GetFieldValue<byte[]>(2)).ToItem(row.GetInt64(0)))
+                .ConfigureAwait(false);
+        }
+        catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
+        {
+            return HostException.OfStore(cause) is { IsRetryable: false } final ? throw final : null;
+        }
+    }
+}

@@ -1,0 +1,86 @@
+using ActorCluster.Persistence;
+using Google.Protobuf;
+
+namespace ActorCluster.Entities;
+
+/// <summary>The messages and snapshots of the application's entities, by <c>entities.proto</c>.</summary>
+internal static class JsonWire
+{
+    public static IReadOnlyList<WireType> Types { get; } =
+    [
+        new(typeof(JsonEvent), [JsonRow.Manifest], _ => JsonRow.Manifest, stored => JsonRow.Write((JsonEvent)stored), JsonRow.Read),
+        WireType.Of<JsonSnapshot, Proto.Snapshot>("entity.snapshot.v1", Proto.Snapshot.Parser, ToWire, From),
+        WireType.Of<JsonCall, Proto.Call>("entity.call.v1", Proto.Call.Parser, ToWire, From),
+        WireType.Of<JsonQuery, Proto.Query>("entity.query.v1", Proto.Query.Parser, ToWire, From),
+    ];
+
+    public static Proto.Call ToWire(JsonCall call)
+    {
+        var wire = new Proto.Call
+        {
+            Key = call.Key,
+            Number = call.Number,
+            ClientHigh = ClientWire.High(call.Id.Client),
+            ClientLow = ClientWire.Low(call.Id.Client),
+            ClientSeq = call.Id.Sequence,
+            Name = call.Command.Name,
+            Command = Wrap(call.Command.Json),
+            Trace = call.Trace,
+        };
+        if (call.User is not null) wire.User = call.User;
+        return wire;
+    }
+
+    public static JsonCall From(Proto.Call wire)
+    {
+        var id = new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
+        var command = new NamedJson(wire.Name, wire.Command.ToByteArray());
+        return new JsonCall(wire.Key, wire.Number, id, command, wire.HasUser ? wire.User : null) { Trace = wire.Trace };
+    }
+
+    public static Proto.Query ToWire(JsonQuery query) => new() { Key = query.Key, Number = query.Number, WithState = query.WithState };
+
+    public static JsonQuery From(Proto.Query wire) => new(wire.Key, wire.Number, wire.WithState);
+
+    public static Proto.Result ToWire(JsonResult result)
+    {
+        var wire = new Proto.Result { Seq = result.Seq, HeadAt = result.HeadAt, TimerDue = result.TimerDue };
+        if (result.Rejection is not null) wire.Rejection = result.Rejection;
+        if (result.Error is not null) wire.Error = result.Error;
+        if (result.State is not null) wire.State = Wrap(result.State);
+        return wire;
+    }
+
+    public static JsonResult From(Proto.Result wire) => new(wire.Seq)
+    {
+        Rejection = wire.HasRejection ? wire.Rejection : null,
+        Error = wire.HasError ? wire.Error : null,
+        State = wire.HasState ? wire.State.ToByteArray() : null,
+        HeadAt = wire.HeadAt,
+        TimerDue = wire.TimerDue,
+    };
+
+    public static Proto.Item ToWire(JsonItem item)
+    {
+        var wire = new Proto.Item { Name = item.Content.Name, Event = Wrap(item.Content.Json), AtUnixMs = item.AtUnixMs };
+        if (item.User is not null) wire.User = item.User;
+        return wire;
+    }
+
+    public static JsonItem From(Proto.Item wire, long seq) =>
+        new(seq, wire.AtUnixMs, new NamedJson(wire.Name, wire.Event.ToByteArray()), wire.HasUser ? wire.User : null);
+
+    private static Proto.Snapshot ToWire(JsonSnapshot snapshot) => new()
+    {
+        Version = snapshot.Version,
+        State = Wrap(snapshot.State),
+        TimerFired = snapshot.TimerFired,
+        Clients = { snapshot.Clients.Select(ClientWire.ToWire) },
+    };
+
+    private static JsonSnapshot From(Proto.Snapshot wire) =>
+        new(wire.Version, wire.State.ToByteArray(), wire.TimerFired, [.. wire.Clients.Select(ClientWire.From)]);
+
+    /// <summary>The bytes never change, so they need no copy.</summary>
+    private static ByteString Wrap(byte[] json) => UnsafeByteOperations.UnsafeWrap(json);
+}
