@@ -137,6 +137,9 @@ internal sealed class FieldCheck
         {
             ("history" or "Listen", _) when s_filters.Contains(name) => $"{name} would be ignored; only search takes it.",
             ("pinMessage", "off") => "off would be ignored; use unpinMessage.",
+
+            // HTTP clients turn "rooms/./messages" into "rooms/messages", which is the route that creates a room.
+            ("create", "text") when _command.Room == "messages" => "text would be ignored; a new room takes a title and a topic.",
             ("create", _) when s_plan.Contains(name) && RoomKey.KindOf(_command.Room ?? "") == RoomKind.Conference =>
                 $"{name} would be ignored; use schedule.",
             _ => null,
