@@ -25,15 +25,15 @@ public class LeaveTests(SharedNode shared) : IClassFixture<SharedNode>
         await ada.UntilSeenAsync(_room, 603);
         node.Host.Time.Advance(TimeSpan.FromSeconds(4.5)); // The client has read nothing for longer than a stream that stands still is waited for.
         var next = 2L;
-        while (await slow.NextAsync() is { } frame && (string?)frame["op"] == "items")
+        JsonObject? frame;
+
+        // If the clock jumps before the leave's own notice arrives, that is passed on as "rooms".
+        while ((string?)(frame = await slow.NextAsync())?["op"] is "items" or "rooms")
         {
-            foreach (var item in frame["items"]!.AsArray()) Assert.Equal(next++, (long)item!["seq"]!);
-            if (next > 602) break;
+            foreach (var item in frame!["items"]?.AsArray() ?? []) Assert.Equal(next++, (long)item!["seq"]!);
         }
-        Assert.True(next > 602, $"The leave was answered before item {next} of 602.");
-        var answer = await slow.NextAsync();
-        if ((string?)answer!["op"] == "items") answer = await slow.NextAsync(); // The leave itself.
-        Assert.Equal(("ok", 603, null), ((string?)answer!["op"], (long)answer["seq"]!, answer["cut"]));
+        Assert.True(next > 602, $"Expected item {next} of 602; found {frame?.ToJsonString() ?? "the end of the connection"}.");
+        Assert.Equal(("ok", 603, null), ((string?)frame!["op"], (long)frame["seq"]!, frame["cut"]));
     }
 
     [Fact]
