@@ -88,7 +88,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// <summary>Goes on if the policy allows reading. Else it ends, and returns false.</summary>
     public async Task<bool> RecheckAsync()
     {
-        if (await subscriber.WhyNotReadAsync(key).ConfigureAwait(false) is not { } rejection)
+        if (await subscriber.WhyNotAsync(RoomEffects.Read, key).ConfigureAwait(false) is not { } rejection)
         {
             Interlocked.Decrement(ref _openRechecks);
             Wake();

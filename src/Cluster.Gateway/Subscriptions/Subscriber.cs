@@ -124,12 +124,12 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         lock (_open) _open.Remove(subscription);
     }
 
-    /// <summary>Null if the policy lets the user read the room. A policy that fails does not.</summary>
-    internal async Task<Rejection?> WhyNotReadAsync(string room)
+    /// <summary>Null if the policy allows it. A policy that fails does not.</summary>
+    internal async Task<Rejection?> WhyNotAsync(RoomEffects effects, string room)
     {
         try
         {
-            return await services.Dispatcher.AuthorizeAsync(Caller, RoomEffects.Read, room).ConfigureAwait(false);
+            return await services.Dispatcher.AuthorizeAsync(Caller, effects, room).ConfigureAwait(false);
         }
         catch (HostException failure)
         {

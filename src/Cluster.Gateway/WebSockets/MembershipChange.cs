@@ -50,7 +50,12 @@ internal sealed class MembershipChange
     {
         var before = _beforeLeave is null ? null : await _beforeLeave.ConfigureAwait(false);
         _seq = reply.Seq;
-        _stream = new StreamStart(before is null ? default : RoomAccess.BeforeLeave(_key, before, reply.Seq), After: 0, _rechecks);
+        var access = before is null ? default : RoomAccess.BeforeLeave(_key, before, reply.Seq);
+
+        // The room no longer says whether the user was a member, or has only declined an invitation.
+        var isLikeJoin = access.IsMember && access.Since != before!.JoinedSeq;
+        if (isLikeJoin && await _session.Subscriber.WhyNotAsync(RoomEffects.Join, _key).ConfigureAwait(false) is not null) access = default;
+        _stream = new StreamStart(access, After: 0, _rechecks);
         return ServerFrames.Ok(_command.Id, w => w.WriteNumber("seq", reply.Seq));
     }
 

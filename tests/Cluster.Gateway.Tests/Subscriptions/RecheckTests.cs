@@ -233,6 +233,25 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         Assert.Empty((await dispatcher.DispatchAsync(guest, request)).Value);
     }
 
+    [Fact]
+    public async Task Declining_an_invitation_shows_nothing_of_a_room_that_the_policy_does_not_let_the_user_join()
+    {
+        await Rooms.CreateAsync(_room, "owner");
+        await Rooms.SayAsync(_room, "owner", "secret");
+        await Rooms.DoAsync(_room, "owner", RoomAct.Invite, _user);
+        node.Policy.Forbid(_room, RoomWish.Join);
+        await using var client = await RawClient.OpenAsync(node.Url, _user);
+
+        await client.SendAsync($$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}""");
+        await client.SendAsync($$"""{"op":"cmd","id":1,"cmd":"leave","room":"{{_room}}"}""");
+
+        for (string? op = null; op != "ok";)
+        {
+            op = (string?)(await client.NextAsync())!["op"];
+            Assert.NotEqual("items", op);
+        }
+    }
+
     private async Task JoinAndSayAsync()
     {
         await Rooms.JoinAsync(_room, _user);

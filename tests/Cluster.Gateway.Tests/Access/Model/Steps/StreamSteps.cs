@@ -32,8 +32,8 @@ internal sealed class StreamSteps(Scene scene) : Steps(scene)
         var inbox = socket.InboxOf(room.Label);
         if (next == "leave")
         {
-            // A leave that declines an invitation counts as one whose answer was lost, so an open public room may show what came before.
-            var mayCatchUp = room.Kind == "room" && room.Head > head && World.Policy.Allows(user, "Read", room.Label);
+            // Declining an invitation looks like a leave whose answer was lost. It may show only what a join would show too.
+            var mayCatchUp = room.Kind == "room" && room.Head > head && World.Policy.Allows(hello, room, "Read", "Join");
             var shown = before ?? (mayCatchUp ? new Stay(room.Head, from: 1) : null);
             Scene.Subscriptions.Add(new Subscription(hello, socket, inbox, room.Head) { Stay = shown, MayBeginAfter = 0 });
             await Scene.CloseAsync(client, socket);
