@@ -118,4 +118,8 @@ assert.deepEqual(await ok(bob.GET('/blocked')), { blocked: ['ann'] });
 assert.equal((await ann.POST('/{kind}/{name}/actions', { params, body: { act: 'invite', whom: 'bob' } })).error?.code, 'Blocked');
 await ok(bob.DELETE('/{kind}/{name}/block', { params: withAnn }));
 assert.deepEqual(await ok(bob.GET('/blocked')), { blocked: [] });
+await ok(bob.POST('/{kind}/{name}/messages', { params: withAnn, body: { text: '@ann see you' } }));
+const mentions = async () => (await ok(ann.GET('/mentions'))).found;
+for (const until = Date.now() + 10_000; (await mentions()).length === 0;) assert.ok(Date.now() < until, 'The mention is not listed.');
+assert.deepEqual((await mentions()).map(hit => hit.direct), ['bob']);
 assert.deepEqual([...unused], []);

@@ -209,8 +209,8 @@ internal sealed class Scene : IAsyncDisposable
         else if (answer.Stream is { } stream)
         {
             var claimed = call.Number("after") ?? room.Head;
-            Subscriptions.Add(new Subscription(
-                call, via, stream, Math.Clamp(claimed, stay!.From - 1, room.Head)) { AwaitsRewind = claimed > room.Head });
+            var after = Math.Clamp(claimed, stay!.From - 1, room.Head);
+            Subscriptions.Add(new Subscription(call, via, stream, after) { AwaitsRewind = claimed > room.Head });
         }
         else if (via is SocketTransport socket && call.Name is "join" or "create" && StreamOn(via, room) is null)
         {

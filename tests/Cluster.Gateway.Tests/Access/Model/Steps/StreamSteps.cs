@@ -48,8 +48,8 @@ internal sealed class StreamSteps(Scene scene) : Steps(scene)
             var isForgotten = before is null && inbox.Peek()?.Name == "left" && inbox.Take() is not null;
             var after = claimed == 0 || isForgotten ? stay.Since : Math.Min(claimed, room.Head);
             var first = Math.Max(after, stay.From - 1);
-            Scene.Subscriptions.Add(
-                new Subscription(hello, socket, inbox, answer is { IsAccepted: true } ? Math.Max(first, stay.Since) : first)
+            var cursor = answer is { IsAccepted: true } ? Math.Max(first, stay.Since) : first;
+            Scene.Subscriptions.Add(new Subscription(hello, socket, inbox, cursor)
             {
                 MayBeginAfter = first,
                 AwaitsRewind = claimed > room.Head && !isForgotten,
