@@ -24,7 +24,8 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
 
     public long OldestUnixMs => new DateTimeOffset(journal.OldestTicks(), TimeSpan.Zero).ToUnixTimeMilliseconds();
 
-    public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => ReadAsync(() => journal.ReadAsync(room, after, limit));
+    public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) =>
+        ReadAsync(() => journal.ReadAsync(room, after, limit));
 
     public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0) => ReadAsync(async () =>
     {
@@ -42,7 +43,8 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false) =>
         ReadAsync(() => journal.Lists.MembersAsync(room, behind, limit, invited));
 
-    public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") => ReadAsync(() => journal.Conversations.BlockedByAsync(user, other));
+    public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") =>
+        ReadAsync(() => journal.Conversations.BlockedByAsync(user, other));
 
     public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) =>
         ReadAsync(() => journal.Lists.BlockedInvitations.OfAsync(user, room));
@@ -53,7 +55,8 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         await turn.Ready.ConfigureAwait(false);
         var reply = await answer.ConfigureAwait(false);
         if (reply.Refusal != RoomRefusal.None || reply.Members == 0) return true;
-        if (command is LeaveCommand) return await WriteAsync(journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
+        if (command is LeaveCommand)
+            return await WriteAsync(journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
 
         // A join with an event may be a retry, and must not undo a later leave. An earlier one comes from the next owner of an erased id.
         var before = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
@@ -71,7 +74,8 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
 
     public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) => ReadAsync(() => journal.Catalog.ListAsync(after, limit));
 
-    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) => ReadAsync(() => journal.Catalog.ListPublicAsync(after, limit));
+    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) =>
+        ReadAsync(() => journal.Catalog.ListPublicAsync(after, limit));
 
     public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
         ReadAsync(() => journal.Names.OfAsync(users));

@@ -4,7 +4,7 @@ using Akka.Actor;
 
 namespace ActorCluster.Entities;
 
-/// <summary>Gathers what the entities of this node send, as one batch for each node. Thread-safe.</summary>
+/// <summary>Batches what the entities of this node send, as one batch for each node. Thread-safe.</summary>
 internal sealed class BatchSender : Batcher
 {
     private readonly Lock _lock = new();
@@ -52,10 +52,10 @@ internal sealed class BatchSender : Batcher
             peer.Waiting ??= [];
             if (item is not null) peer.Waiting.Add(item);
         }
-        Gathered();
+        Queued();
     }
 
-    protected override void SendGathered()
+    protected override void SendQueued()
     {
         lock (_lock)
         {
@@ -73,7 +73,13 @@ internal sealed class BatchSender : Batcher
     private void Deliver(PeerNode peer, List<IWire> items)
     {
         if (peer.IsGone) return;
-        if (peer.IsSelf) _readOwn(peer, items);
-        else foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf).DefaultIfEmpty(items)) peer.Actor.Tell(new EntityBatch(++peer.Sent, some), _self);
+        if (peer.IsSelf)
+        {
+            _readOwn(peer, items);
+            return;
+        }
+
+        foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf).DefaultIfEmpty(items))
+            peer.Actor.Tell(new EntityBatch(++peer.Sent, some), _self);
     }
 }

@@ -14,16 +14,16 @@ internal sealed class CallOutbox(Action<IEntityMessage> toRegion, Action<PeerNod
     private Dictionary<(string Key, PeerNode? Home), List<IEntityMessage>> _waiting = [];
     private Dictionary<(string Key, PeerNode? Home), List<IEntityMessage>> _leaving = [];
 
-    /// <summary>Questions go this way too, or they would overtake the call before them.</summary>
+    /// <summary>Queries go this way too, or they would overtake the call before them.</summary>
     /// <param name="call">What is sent.</param>
     /// <param name="home">The entity's node; null to let the region find it.</param>
     public void Add(IEntityMessage call, PeerNode? home = null)
     {
         lock (_lock) (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, (call.Key, home), out _) ??= []).Add(call);
-        Gathered();
+        Queued();
     }
 
-    protected override void SendGathered()
+    protected override void SendQueued()
     {
         lock (_lock) (_waiting, _leaving) = (_leaving, _waiting);
         foreach (var ((_, home), calls) in _leaving)

@@ -2,7 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace ActorCluster.Entities;
 
-/// <summary>The calls of this node that are not answered yet: what is sent again, and what is given up. Knows no clock; thread-safe.</summary>
+/// <summary>
+/// The calls of this node that are not answered yet: what is sent again, and what is given up. Knows no clock; thread-safe.
+/// </summary>
 internal sealed class CallTable(int perTargetMax, int max)
 {
     private readonly Lock _lock = new();

@@ -32,5 +32,6 @@ internal static class ClientWire
 
     public static ClientCommands From(Proto.Client wire) => new(
         Client(wire.High, wire.Low), wire.LowWater, wire.LastUnixMs,
-        [.. wire.Commands.Select((number, i) => new ExecutedCommand(number, wire.Seqs[i], wire.Counts[i], wire.Marks.Count > i ? wire.Marks[i] : 0))]);
+        [.. wire.Commands.Select((number, i) =>
+            new ExecutedCommand(number, wire.Seqs[i], wire.Counts[i], wire.Marks.Count > i ? wire.Marks[i] : 0))]);
 }

@@ -6,13 +6,13 @@ internal enum CommandKnowledge
     /// <summary>Never seen: execute it.</summary>
     Fresh,
 
-    /// <summary>Executed: its answer is known.</summary>
+    /// <summary>It was executed, and its reply is known.</summary>
     Repeat,
 
-    /// <summary>Below the window: whether it was executed is forgotten, so it never is.</summary>
+    /// <summary>It is older than the window. Whether it was executed is forgotten, so it never is.</summary>
     TooOld,
 
-    /// <summary>Not executed, and a later command of the client was handled since: executing it now would turn their order round, where they have one.</summary>
+    /// <summary>It was not executed, but a later command of the client was handled. Executing it would reverse their order.</summary>
     Overtaken,
 }
 
@@ -20,36 +20,41 @@ internal enum CommandKnowledge
 /// <param name="Sequence">The client's number for it.</param>
 /// <param name="Seq">Of its event.</param>
 /// <param name="Count">What the kind counted after it, for the reply.</param>
-/// <param name="Mark">By which another command is known that has its number; 0 where that is not known.</param>
+/// <param name="Mark">The fingerprint that tells another command with the same id from a retry; 0 if unknown.</param>
 internal readonly record struct ExecutedCommand(long Sequence, long Seq, int Count, uint Mark = 0);
 
 /// <summary>A client's part of a window, as snapshots keep it.</summary>
-/// <param name="Client">Who.</param>
+/// <param name="Client">The client.</param>
 /// <param name="LowWater">Highest number that was dropped.</param>
 /// <param name="LastUnixMs">When the last was executed.</param>
 /// <param name="Commands">By number.</param>
 internal sealed record ClientCommands(ClientId Client, long LowWater, long LastUnixMs, IReadOnlyList<ExecutedCommand> Commands);
 
-/// <summary>The commands that an entity has executed, per client: what makes a repeat harmless.</summary>
-/// <remarks>Not thread-safe. Bounded: 256 commands a client, 65,536 an entity, then the longest idle client goes; 4,096 clients of whom nothing was executed, then the first of them goes.</remarks>
+/// <summary>The commands that an entity has executed, by client. It makes retries idempotent.</summary>
+/// <remarks>
+/// Not thread-safe. It keeps 256 commands of a client and 65,536 in all, and then drops the longest idle client. Of clients without
+/// an executed command it keeps the latest 4,096.
+/// </remarks>
 internal sealed class CommandWindow
 {
     public const int PerClientMax = 256;
     public const int PerEntityMax = 65_536;
 
-    /// <summary>A call that had no answer is repeated for some seconds; whatever is younger than that is remembered beyond the bound.</summary>
-    private const long RepeatedWithinMs = 10_000;
+    /// <summary>An unanswered call is retried for some seconds, so younger commands are kept beyond the bound.</summary>
+    private const long RetriedWithinMs = 10_000;
     public const int RefusedClientsMax = 4_096;
 
-    /// <summary>How long a repeat is known after the client's last command.</summary>
+    /// <summary>How long a retry is recognized after the client's last command.</summary>
     public static readonly TimeSpan Retention = TimeSpan.FromHours(24);
 
     private readonly Dictionary<ClientId, Client> _clients = [];
     private readonly LinkedList<Client> _byUse = new(); // Those with commands, the longest idle first.
-    private readonly Queue<ClientId> _refusedOnly = new(); // Some have had a command executed since.
+    private readonly Queue<ClientId> _rejectedOnly = new(); // Some have had a command executed since.
 
-    /// <summary>Events whose commands lose their marks with the next snapshot. Finding one by its event would search all clients.</summary>
-    private HashSet<long>? _unmarked;
+    /// <summary>
+    /// Events whose commands lose their fingerprints with the next snapshot. Finding one by its event would search all clients.
+    /// </summary>
+    private HashSet<long>? _withoutFingerprint;
 
     /// <summary>Clients that something is remembered of.</summary>
     public int Clients => _clients.Count;
@@ -67,20 +72,27 @@ internal sealed class CommandWindow
         if (!_clients.TryGetValue(id.Client, out var client)) return CommandKnowledge.Fresh;
         if (client.Find(id.Sequence) is { } found)
         {
-            executed = WithoutLostMark(found);
+            executed = AsRemembered(found);
             return CommandKnowledge.Repeat;
         }
-        return id.Sequence <= client.LowWater ? CommandKnowledge.TooOld : id.Sequence < client.HandledUpTo ? CommandKnowledge.Overtaken : CommandKnowledge.Fresh;
+        return id.Sequence <= client.LowWater ? CommandKnowledge.TooOld
+            : id.Sequence < client.HandledUpTo ? CommandKnowledge.Overtaken
+            : CommandKnowledge.Fresh;
     }
 
-    /// <summary>True when the client's command <paramref name="sequence"/> was executed, refused for good, or lies below the window.</summary>
+    /// <summary>
+    /// True when the client's command <paramref name="sequence"/> was executed, finally rejected, or is older than the window.
+    /// </summary>
     public bool HasHandled(ClientId id, long sequence) =>
-        _clients.TryGetValue(id, out var client) && (sequence <= client.LowWater || sequence <= client.HandledUpTo || client.Find(sequence) is not null);
+        _clients.TryGetValue(id, out var client)
+        && (sequence <= client.LowWater || sequence <= client.HandledUpTo || client.Find(sequence) is not null);
 
     /// <summary>Whether a command would come before its predecessor.</summary>
     public bool IsEarly(CommandId id, long after) => after > 0 && !HasHandled(id.Client, after);
 
-    /// <summary>Notes that a command was answered without an effect; remembered while the entity is in memory, for the order alone.</summary>
+    /// <summary>
+    /// Notes that a command was answered without an effect; remembered while the entity is in memory, for the order alone.
+    /// </summary>
     public void NoteHandled(CommandId id)
     {
         if (_clients.TryGetValue(id.Client, out var client))
@@ -89,10 +101,11 @@ internal sealed class CommandWindow
             return;
         }
         _clients[id.Client] = new Client(id.Client) { HandledUpTo = id.Sequence };
-        _refusedOnly.Enqueue(id.Client);
-        // Its next command is told that its predecessor is unknown, as it would be after a fail-over.
-        if (_refusedOnly.Count > RefusedClientsMax && _refusedOnly.Dequeue() is var first && _clients.TryGetValue(first, out var known) && known is { Commands.Count: 0, LowWater: 0 })
-            _clients.Remove(first);
+        _rejectedOnly.Enqueue(id.Client);
+        // Its next command is told that its predecessor is unknown, as it would be after a failover.
+        if (_rejectedOnly.Count <= RefusedClientsMax) return;
+        var first = _rejectedOnly.Dequeue();
+        if (_clients.GetValueOrDefault(first) is { Commands.Count: 0, LowWater: 0 }) _clients.Remove(first);
     }
 
     public void NoteExecuted(CommandId id, long seq, int count, long atUnixMs, uint mark = 0)
@@ -103,26 +116,27 @@ internal sealed class CommandWindow
         client.LastUnixMs = Math.Max(client.LastUnixMs, atUnixMs);
         if (client.Place.List is not null) _byUse.Remove(client.Place);
         _byUse.AddLast(client.Place);
-        while (Count > PerEntityMax && atUnixMs - _byUse.First!.Value.LastUnixMs > RepeatedWithinMs) ForgetLongestIdle();
+        while (Count > PerEntityMax && atUnixMs - _byUse.First!.Value.LastUnixMs > RetriedWithinMs) ForgetLongestIdle();
     }
 
-    /// <summary>Forgets the mark of an event's command. By the mark one could guess a text that was deleted.</summary>
-    public void Unmark(long seq) => (_unmarked ??= []).Add(seq);
+    /// <summary>Forgets the fingerprint of an event's command, from which a deleted text could be guessed.</summary>
+    public void Unmark(long seq) => (_withoutFingerprint ??= []).Add(seq);
 
     /// <summary>Drops clients that were silent for longer than the retention.</summary>
     public void Expire(long nowUnixMs)
     {
-        while (_byUse.First is { } first && nowUnixMs - first.Value.LastUnixMs > Retention.TotalMilliseconds) ForgetLongestIdle();
+        while (_byUse.First is { } first && nowUnixMs - first.Value.LastUnixMs > Retention.TotalMilliseconds)
+            ForgetLongestIdle();
     }
 
     /// <summary>For a snapshot, the longest idle first.</summary>
     public IReadOnlyList<ClientCommands> Save()
     {
-        if (_unmarked is not null)
+        if (_withoutFingerprint is not null)
         {
             foreach (var commands in _byUse.Select(client => client.Commands))
-                for (var i = 0; i < commands.Count; i++) commands[i] = WithoutLostMark(commands[i]);
-            _unmarked = null;
+                for (var i = 0; i < commands.Count; i++) commands[i] = AsRemembered(commands[i]);
+            _withoutFingerprint = null;
         }
         return [.. _byUse.Select(c => new ClientCommands(c.Id, c.LowWater, c.LastUnixMs, [.. c.Commands]))];
     }
@@ -142,7 +156,8 @@ internal sealed class CommandWindow
         }
     }
 
-    private ExecutedCommand WithoutLostMark(ExecutedCommand command) => _unmarked?.Contains(command.Seq) == true ? command with { Mark = 0 } : command;
+    private ExecutedCommand AsRemembered(ExecutedCommand command) =>
+        _withoutFingerprint?.Contains(command.Seq) == true ? command with { Mark = 0 } : command;
 
     private void ForgetLongestIdle()
     {

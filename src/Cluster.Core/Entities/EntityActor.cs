@@ -8,7 +8,10 @@ using Akka.Persistence;
 namespace ActorCluster.Entities;
 
 /// <summary>The persistent actor of an entity: commits what its kind decides, and only then replies and tells subscribers.</summary>
-/// <remarks>It goes on deciding while it writes, so a busy entity's events share a commit. The journal's primary key fences a former owner.</remarks>
+/// <remarks>
+/// It goes on deciding while it writes, so a busy entity's events share a commit. The journal's primary key fences a former
+/// owner.
+/// </remarks>
 internal abstract class EntityActor : PersistentActor
 {
     private const int PendingMax = 16_384;
@@ -204,7 +207,9 @@ internal abstract class EntityActor : PersistentActor
     }
 
     /// <summary>False if the request cannot be taken now; it is then answered with the reason.</summary>
-    /// <remarks>A failed write would stop the actor. So none begins while the database is unavailable, and the entity stays loaded.</remarks>
+    /// <remarks>
+    /// A failed write would stop the actor. So none begins while the database is unavailable, and the entity stays loaded.
+    /// </remarks>
     protected bool Admit(EntityRequest request, IActorRef caller)
     {
         if (request is EntityCall { Trace.Length: > 0 } traced) Outbox.BeginSpan(caller, traced);
@@ -332,7 +337,8 @@ internal abstract class EntityActor : PersistentActor
         }
         else if (read.HasLostEvents)
         {
-            Leave(Faulted($"has a snapshot of event {read.Snapshot}, but its journal ends at {read.Highest}: the database has lost events."));
+            Leave(Faulted(
+                $"has a snapshot of event {read.Snapshot}, but its journal ends at {read.Highest}: the database has lost events."));
         }
         else if (!read.Confirms(_memory.Head))
         {
@@ -348,7 +354,9 @@ internal abstract class EntityActor : PersistentActor
         BeginConfirmation();
     }
 
-    /// <summary>A caller gives up an early call if its predecessor is answered, so the call must still be early when it is told so.</summary>
+    /// <summary>
+    /// A caller gives up an early call if its predecessor is answered, so the call must still be early when it is told so.
+    /// </summary>
     private EntityAnswer CurrentAnswerOf(PendingReply reply) => reply.Early is { } call && !_memory.IsEarly(call.Id, call.After)
         ? EntityAnswer.Failed(call.Number, new(HostFailure.Unavailable, $"{Description} got the command before the one that it follows."))
         : reply.Answer;

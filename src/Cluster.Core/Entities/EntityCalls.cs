@@ -143,7 +143,8 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
                 Send(call, nowMs);
                 break;
             case HostFailure.Unavailable or HostFailure.StoreUnavailable:
-            case HostFailure.OutOfOrder when call.Message is EntityCall early && _calls.IsWaiting(early.Key, early.Id with { Sequence = early.After }):
+            case HostFailure.OutOfOrder when call.Message is EntityCall early
+                && _calls.IsWaiting(early.Key, early.Id with { Sequence = early.After }):
                 break;
             default:
                 _calls.Remove(call.Number)?.Fail(failure.Kind, failure.Text);

@@ -53,7 +53,8 @@ internal sealed class EntityInbox(
         foreach (var item in requests.Items)
         {
             if (item is not IEntityMessage message) continue;
-            if (regions.Inbox is not null && regions.Of(message.Key) is { IsRunning: true, Actor: { } region }) region.Tell(message, from.Actor);
+            if (regions.Inbox is not null && regions.Of(message.Key) is { IsRunning: true, Actor: { } region })
+                region.Tell(message, from.Actor);
             else SendBack(message, from);
         }
     }
@@ -62,7 +63,8 @@ internal sealed class EntityInbox(
     private void SendBack(IEntityMessage message, PeerNode from)
     {
         var failure = new EntityFailure(HostFailure.Unavailable, "It is moving to another node.");
-        foreach (var request in EntityRequest.In(message)) batches.Send(from, new EntityAnswers([EntityAnswer.Failed(request.Number, failure)]));
+        foreach (var request in EntityRequest.In(message))
+            batches.Send(from, new EntityAnswers([EntityAnswer.Failed(request.Number, failure)]));
     }
 
     private void Read(EntityBatch batch, PeerNode from)

@@ -85,7 +85,8 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
     }
 
     private bool HasLapsed(Subscriber subscriber) =>
-        subscriber.Peer is { IsGone: true } || time.GetElapsedTime(subscriber.Since) > (subscriber.Peer is null ? SubscriptionLasts : BatchedSubscriptionLasts);
+        subscriber.Peer is { IsGone: true }
+            || time.GetElapsedTime(subscriber.Since) > (subscriber.Peer is null ? SubscriptionLasts : BatchedSubscriptionLasts);
 
     private void Send(IActorRef node, PeerNode? peer, IWire message)
     {

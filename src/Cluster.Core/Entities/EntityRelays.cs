@@ -55,12 +55,13 @@ internal abstract class EntityRelays<TItem> : IDisposable
 
     /// <inheritdoc cref="StreamRewind.FindAsync" path="/summary" />
     /// <exception cref="HostException">The database does not answer.</exception>
-    public Task<long> SharedAsync(string key, long after, long at, StreamBounds bounds) => StreamRewind.FindAsync(after, at, bounds, async seq =>
-    {
-        var page = await PageAsync(key, seq - 1, 1, seq).ConfigureAwait(false)
-            ?? throw new HostException(HostFailure.StoreUnavailable, "The database is unavailable.");
-        return page is [var item] && item.Seq == seq ? item.AtUnixMs : null;
-    });
+    public Task<long> SharedAsync(string key, long after, long at, StreamBounds bounds) =>
+        StreamRewind.FindAsync(after, at, bounds, async seq =>
+        {
+            var page = await PageAsync(key, seq - 1, 1, seq).ConfigureAwait(false)
+                ?? throw new HostException(HostFailure.StoreUnavailable, "The database is unavailable.");
+            return page is [var item] && item.Seq == seq ? item.AtUnixMs : null;
+        });
 
     /// <summary>As <see cref="ReadAsync"/>, but an override may take the events from memory.</summary>
     /// <param name="key">The entity's.</param>

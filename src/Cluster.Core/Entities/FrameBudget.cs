@@ -2,7 +2,10 @@ using ActorCluster.Persistence;
 
 namespace ActorCluster.Entities;
 
-/// <summary>Splits lists so that each message fits into a frame of Akka.Remote's default size, 128,000 bytes. A larger one would be dropped.</summary>
+/// <summary>
+/// Splits lists so that each message fits into a frame of Akka.Remote's default size, 128,000 bytes. A larger one would be
+/// dropped.
+/// </summary>
 internal static class FrameBudget
 {
     /// <summary>The rest of the frame is for the envelope, with two actor paths, and the entity's key.</summary>

@@ -7,19 +7,19 @@ namespace ActorCluster.Entities;
 /// <summary>Why there was no answer.</summary>
 internal enum HostFailure
 {
-    /// <summary>Too much waits; it took no effect. Repeat it later.</summary>
+    /// <summary>Too much waits; it took no effect. Retry it later.</summary>
     Busy,
 
-    /// <summary>The entity cannot be reached; perhaps done. Repeat it with the same id.</summary>
+    /// <summary>The entity cannot be reached; perhaps done. Retry it with the same id.</summary>
     Unavailable,
 
-    /// <summary>The database does not answer; perhaps done. Repeat it with the same id.</summary>
+    /// <summary>The database does not answer; perhaps done. Retry it with the same id.</summary>
     StoreUnavailable,
 
-    /// <summary>No answer in time; perhaps done. Repeat it with the same id.</summary>
+    /// <summary>No answer in time; perhaps done. Retry it with the same id.</summary>
     Timeout,
 
-    /// <summary>The entity has not handled the command before it; not done. Repeat both in order.</summary>
+    /// <summary>The entity has not handled the command before it; not done. Retry both in order.</summary>
     OutOfOrder,
 
     /// <summary>Whether it was done is forgotten, and it never will be now.</summary>
@@ -55,7 +55,8 @@ internal sealed class HostException(HostFailure kind, string message) : Exceptio
         {
             return await work().ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is DbException or IOException or TimeoutException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception cause)
+            when (cause is DbException or IOException or TimeoutException or OperationCanceledException or ObjectDisposedException)
         {
             throw OfStore(cause);
         }
@@ -76,7 +77,8 @@ internal sealed class HostException(HostFailure kind, string message) : Exceptio
     }
 
     /// <summary>If the call was a command.</summary>
-    public bool MayHaveTakenEffect => Kind is not (HostFailure.Busy or HostFailure.OutOfOrder or HostFailure.NotHosted or HostFailure.NotStarted);
+    public bool MayHaveTakenEffect =>
+        Kind is not (HostFailure.Busy or HostFailure.OutOfOrder or HostFailure.NotHosted or HostFailure.NotStarted);
 
     /// <summary>The same command may be sent again.</summary>
     public bool IsRetryable =>

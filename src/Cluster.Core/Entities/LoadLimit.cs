@@ -1,8 +1,9 @@
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Tells from the times of answers when entities cannot keep up. Clients' commands are then admitted only while the backlog is what entities answer in a
-/// quarter of a second. Entities that do not answer at all, as during a failover, are no overload. Knows no clock; thread-safe.
+/// Tells from the times of answers when entities cannot keep up. Clients' commands are then admitted only while the backlog is
+/// what entities answer in a quarter of a second. Entities that do not answer at all, as during a failover, are no overload.
+/// Knows no clock; thread-safe.
 /// </summary>
 internal sealed class LoadLimit
 {
@@ -29,7 +30,7 @@ internal sealed class LoadLimit
         lock (_lock) (_answers, _tookMs, _slow) = (_answers + 1, _tookMs + tookMs, _slow + (tookMs > SlowMs ? 1 : 0));
     }
 
-    /// <summary>How long to wait for an answer before a call is repeated, beside so many others.</summary>
+    /// <summary>How long to wait for an answer before a call is retried, beside so many others.</summary>
     public int PauseMs(int waiting) => Math.Min(PauseMsMax, Math.Max(4 * _meanMs, waiting / 2));
 
     public bool Admits(int waiting)

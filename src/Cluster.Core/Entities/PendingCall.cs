@@ -39,7 +39,7 @@ internal abstract class PendingCall(long number, string target, object message)
     /// <summary>The node to which it was last sent in a batch.</summary>
     public PeerNode? Via { get; set; }
 
-    /// <summary>It waits in <see cref="ShardRoutes"/>, and is not repeated meanwhile.</summary>
+    /// <summary>It waits in <see cref="ShardRoutes"/>, and is not retried meanwhile.</summary>
     public bool IsHeld { get; set; }
 
     /// <summary>It counts towards <see cref="LoadLimit"/>.</summary>
@@ -49,7 +49,7 @@ internal abstract class PendingCall(long number, string target, object message)
 
     /// <summary>Notes that it is sent now.</summary>
     /// <param name="nowMs">By the clock of the calls.</param>
-    /// <param name="pauseMs">How long answers may take under the present load. An earlier repeat would only add to it.</param>
+    /// <param name="pauseMs">How long answers may take under the present load. An earlier retry would only add to it.</param>
     public void Sent(long nowMs, int pauseMs = 0)
     {
         (SentAtMs, AgainAtMs) = (nowMs, nowMs + Math.Max(_pauseMs, pauseMs));
@@ -65,10 +65,12 @@ internal abstract class PendingCall(long number, string target, object message)
 }
 
 /// <summary>One whose answer is of a known type.</summary>
-internal sealed class PendingCall<T>(long number, string target, object message, bool continuesInline = false) : PendingCall(number, target, message)
+internal sealed class PendingCall<T>(long number, string target, object message, bool continuesInline = false)
+    : PendingCall(number, target, message)
 {
     // An application's code must not run on the actor that answers.
-    private readonly TaskCompletionSource<T> _source = new(continuesInline ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<T> _source =
+        new(continuesInline ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
 
     public Task<T> Task => _source.Task;
 

@@ -2,7 +2,9 @@ using System.Runtime.CompilerServices;
 
 namespace ActorCluster.Entities;
 
-/// <summary>Reads an entity's stream at the pace of code in this process, through moves of the entity and failovers of the database.</summary>
+/// <summary>
+/// Reads an entity's stream at the pace of code in this process, through moves of the entity and failovers of the database.
+/// </summary>
 /// <param name="relays">Of its family.</param>
 /// <param name="key">The entity's.</param>
 /// <param name="after">The sequence number before the first event; null for what commits from now on.</param>
@@ -56,7 +58,8 @@ internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key,
 
     public void Dispose() => _changed.Dispose();
 
-    private async IAsyncEnumerable<TItem> ReadUntilOutdatedAsync(EntityRelay<TItem> relay, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<TItem> ReadUntilOutdatedAsync(
+        EntityRelay<TItem> relay, [EnumeratorCancellation] CancellationToken cancel)
     {
         var items = new List<TItem>();
         while (!relay.IsOutdated)

@@ -3,8 +3,9 @@ using System.Runtime.InteropServices;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Knows on which node each shard is, so that calls to many entities travel as one batch. It is only a shortcut: that node's shard region still decides,
-/// and forwards what has moved. Calls to a shard whose node is not known wait here, while one message asks for it. Knows no clock; thread-safe.
+/// Knows on which node each shard is, so that calls to many entities travel as one batch. It is only a shortcut: that node's
+/// shard region still decides, and forwards what has moved. Calls to a shard whose node is not known wait here, while one message
+/// asks for it. Knows no clock; thread-safe.
 /// </summary>
 /// <param name="outbox">Sends.</param>
 /// <param name="shardOf">The shard of an entity; null for an entity whose calls always go through the region.</param>
@@ -21,7 +22,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     /// <summary>Called with an entity before a call that has waited for its shard leaves; the result is sent ahead of it.</summary>
     public Func<string, IEntityMessage?> Ahead { get; set; } = static _ => null;
 
-    /// <summary>How long a call that went in a batch waits at least until it is repeated.</summary>
+    /// <summary>How long a call that went in a batch waits at least until it is retried.</summary>
     public int PauseMs { get; set; }
 
     /// <summary>How many calls waited for their shard at the last tick.</summary>
@@ -52,7 +53,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     /// <summary>False while the entity's shard is still to be found.</summary>
     /// <param name="message">Is not kept.</param>
     /// <param name="nowMs">By the clock of the calls.</param>
-    /// <param name="wasUnanswered">The shard is to be found anew.</param>
+    /// <param name="wasUnanswered">The shard is to be located again.</param>
     public bool TrySend(IEntityMessage message, long nowMs, bool wasUnanswered = false)
     {
         lock (_lock)
@@ -77,7 +78,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     }
 
     /// <summary>An entity has answered from a node; null if not in a batch.</summary>
-    /// <remarks>If its shard has moved, the question follows the calls that are being forwarded.</remarks>
+    /// <remarks>If its shard has moved, the next LocateEntity follows the calls that are being forwarded.</remarks>
     public void Heard(string key, PeerNode? from, long nowMs)
     {
         lock (_lock)
@@ -89,7 +90,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
         }
     }
 
-    /// <summary>A node has ended. Its shards are to be found anew, and soon, since what was asked before may have gone to it.</summary>
+    /// <summary>A node has ended. Its shards are to be located again, and soon, since what was asked before may have gone to it.</summary>
     public void Forget(PeerNode node)
     {
         lock (_lock)

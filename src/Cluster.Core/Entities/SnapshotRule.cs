@@ -1,7 +1,13 @@
 namespace ActorCluster.Entities;
 
-/// <summary>When an entity saves a snapshot. A small one is cheap to write, so small entities save often, and have little to replay after a crash.</summary>
-/// <remarks>A <c>size</c> counts the entries of the state and the remembered commands, and a <c>tail</c> the events since the last snapshot.</remarks>
+/// <summary>
+/// When an entity saves a snapshot. A small one is cheap to write, so small entities save often, and have little to replay after
+/// a crash.
+/// </summary>
+/// <remarks>
+/// A <c>size</c> counts the entries of the state and the remembered commands, and a <c>tail</c> the events since the last
+/// snapshot.
+/// </remarks>
 internal static class SnapshotRule
 {
     public const int TailMax = 1_000;

@@ -8,9 +8,10 @@ namespace ActorCluster.Entities;
 internal readonly record struct StreamBounds(long First, long Head, long HeadAt);
 
 /// <summary>
-/// Finds how much of what a reader has seen is still an entity's history. A restore or a fail-over of the database can replace its newest events.
+/// Finds how much of what a reader has seen is still an entity's history. A restore or a failover of the database can replace its
+/// newest events.
 /// </summary>
-/// <remarks>An event is recognised by its time: one that took its number later has a later time.</remarks>
+/// <remarks>An event is recognized by its time: one that took its number later has a later time.</remarks>
 internal static class StreamRewind
 {
     /// <summary>Returns <paramref name="after"/> if the reader's history stands; else the newest event that both have.</summary>

@@ -7,7 +7,9 @@ internal interface IRelaySubscriber
     void Changed(IEntityListener relay);
 }
 
-/// <summary>Subscribers that are woken by one item of the thread pool: to queue each of a thousand would cost more than their work.</summary>
+/// <summary>
+/// Subscribers that are woken by one item of the thread pool: to queue each of a thousand would cost more than their work.
+/// </summary>
 /// <remarks>They are added and removed under the relay's lock.</remarks>
 internal sealed class SubscriberGroup(IEntityListener relay) : IThreadPoolWorkItem
 {

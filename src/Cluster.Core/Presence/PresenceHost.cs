@@ -84,7 +84,8 @@ internal sealed class PresenceHost : IPresenceHost
     private Task<IReadOnlyList<PersonPresence>> AskAsync(string bucket, IEnumerable<string> users)
     {
         var number = _entities.Calls.NextNumber();
-        return _entities.Calls.AskAsync<IReadOnlyList<PersonPresence>>(Region, bucket, number, new PresenceQuestion(bucket, number, [.. users]));
+        return _entities.Calls.AskAsync<IReadOnlyList<PersonPresence>>(
+            Region, bucket, number, new PresenceQuestion(bucket, number, [.. users]));
     }
 
     private void Announce(long nowMs)

@@ -26,14 +26,23 @@ internal interface IRoomHost : IEntitySubscriptions
     /// <param name="room">Name of the room.</param>
     /// <param name="command">What is asked.</param>
     /// <param name="id">Makes a repeat harmless.</param>
-    /// <param name="after">Sequence of the client's command that the room must have handled before; 0 for the first, <see cref="Unordered"/> for none.</param>
+    /// <param name="after">
+    /// Sequence of the client's command that the room must have handled before; 0 for the first, <see cref="Unordered"/> for
+    /// none.
+    /// </param>
     /// <returns>The room's answer, refusals included.</returns>
-    /// <exception cref="HostException">There was none within the limit of an ask; the kind says whether it may have taken effect.</exception>
+    /// <exception cref="HostException">
+    /// There was none within the limit of an ask; the kind says whether it may have taken effect.
+    /// </exception>
     /// <remarks>Takes its place in the room's order when it is called, not when it is awaited.</remarks>
     Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after);
 
-    /// <summary>The same for a client. If <paramref name="inline"/>, the caller only queues the answer, and does so on the thread that brings it.</summary>
-    Task<RoomReply> ExecuteForClientAsync(string room, RoomCommand command, CommandId id, long after, bool inline) => ExecuteAsync(room, command, id, after);
+    /// <summary>
+    /// The same for a client. If <paramref name="inline"/>, the caller only queues the answer, and does so on the thread that
+    /// brings it.
+    /// </summary>
+    Task<RoomReply> ExecuteForClientAsync(string room, RoomCommand command, CommandId id, long after, bool inline) =>
+        ExecuteAsync(room, command, id, after);
 
     /// <summary>The user's membership and the newest sequence number, including all that was acknowledged before the call.</summary>
     /// <exception cref="HostException">As above; nothing takes effect.</exception>

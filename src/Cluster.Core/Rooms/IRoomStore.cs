@@ -26,7 +26,10 @@ internal interface IRoomStore
     /// <summary>Whom a user has blocked; only <paramref name="other"/>, if that is given. Null: the database is unavailable.</summary>
     Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "");
 
-    /// <summary>The room's journal id if the user's invitation to it is by a blocked user, else nothing. Null: the database is unavailable.</summary>
+    /// <summary>
+    /// The room's journal id if the user's invitation to it is by a blocked user, else nothing. Null: the database is
+    /// unavailable.
+    /// </summary>
     Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room);
 
     /// <summary>

@@ -86,7 +86,8 @@ internal static class LinkWire
 
     private static EntityCallBundle From(Wire.RoomCallBundle wire) => new([.. wire.Calls.Select(CallFrom)]);
 
-    private static Wire.RoomCall CallToWire(EntityCall call) => call is JsonCall json ? new() { Entity = JsonWire.ToWire(json) } : ToWire((RoomCall)call);
+    private static Wire.RoomCall CallToWire(EntityCall call) =>
+        call is JsonCall json ? new() { Entity = JsonWire.ToWire(json) } : ToWire((RoomCall)call);
 
     private static EntityCall CallFrom(Wire.RoomCall wire) => wire.Entity is { } json ? JsonWire.From(json) : From(wire);
 
@@ -98,13 +99,15 @@ internal static class LinkWire
     private static Wire.RoomListen ToWire(EntitySubscribe listen) =>
         new() { Room = listen.Key, Stop = listen.Stop, Attending = { listen.Attending }, Watching = { listen.Watching } };
 
-    private static EntitySubscribe From(Wire.RoomListen wire) => new(wire.Room, wire.Stop) { Attending = wire.Attending, Watching = wire.Watching };
+    private static EntitySubscribe From(Wire.RoomListen wire) =>
+        new(wire.Room, wire.Stop) { Attending = wire.Attending, Watching = wire.Watching };
 
     private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Key, User = typing.User };
 
     private static RoomTyping From(Wire.RoomTyping wire) => new(wire.Room, wire.User);
 
-    private static Wire.RoomListening ToWire(EntitySubscribed listening) => new() { Room = listening.Key, Head = listening.Head, Members = listening.Count };
+    private static Wire.RoomListening ToWire(EntitySubscribed listening) =>
+        new() { Room = listening.Key, Head = listening.Head, Members = listening.Count };
 
     private static EntitySubscribed From(Wire.RoomListening wire) => new(wire.Room, wire.Head, wire.Members);
 
@@ -145,7 +148,8 @@ internal static class LinkWire
     {
         var command = RoomCodecs.All.OfCommand(wire.Kind).Read(wire);
         var id = new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
-        if (wire.Admin || wire.Fingerprint != 0) command = command with { IsAdmin = wire.Admin, MarkAsSent = wire.Fingerprint, HasKey = wire.HasKey };
+        if (wire.Admin || wire.Fingerprint != 0)
+            command = command with { IsAdmin = wire.Admin, MarkAsSent = wire.Fingerprint, HasKey = wire.HasKey };
         return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
     }
 

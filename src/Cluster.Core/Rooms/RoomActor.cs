@@ -95,7 +95,8 @@ internal abstract class RoomActor : EntityActor
 
     protected sealed override void OnRejecting(EntityFailure why)
     {
-        while (_lookups is not null && _lookups.TryTake(out var next)) Outbox.Answer(next.Caller, EntityAnswer.Failed(next.Call.Number, why));
+        while (_lookups is not null && _lookups.TryTake(out var next))
+            Outbox.Answer(next.Caller, EntityAnswer.Failed(next.Call.Number, why));
     }
 
     /// <summary>Lets the room do something of its own accord.</summary>
@@ -146,7 +147,8 @@ internal abstract class RoomActor : EntityActor
         {
             if (turn.Several is null) Write(WithRows(stored, _memory.Head, message));
             else foreach (var each in turn.Several) Write(WithRows(each, _memory.Head, message: null));
-            ReplyAfterCommit(caller, answer, writesText: stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent or BlockedEvent);
+            ReplyAfterCommit(
+                caller, answer, writesText: stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent or BlockedEvent);
         }
         else if (turn.IsSure)
         {
@@ -171,7 +173,8 @@ internal abstract class RoomActor : EntityActor
         }
 
         var rows = _journal.Rows.With(Key, stored, seq);
-        return stored.Event is SaidEvent { Files: { Count: > 0 } files } ? stored with { Beside = [_journal.Files.Say(Key, seq, files), .. rows] }
+        return stored.Event is SaidEvent { Files: { Count: > 0 } files }
+            ? stored with { Beside = [_journal.Files.Say(Key, seq, files), .. rows] }
             : rows.Count > 0 ? stored with { Beside = rows }
             : stored;
     }

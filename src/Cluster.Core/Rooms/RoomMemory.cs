@@ -15,8 +15,14 @@ internal readonly record struct RoomTurn(StoredEvent? Stored, RoomReply? Reply, 
     public IReadOnlyList<StoredEvent>? Several { get; init; }
 }
 
-/// <summary>What a room's owner holds in memory: the room, the commands that it has executed, and how far both are. Knows no actor, clock or store.</summary>
-/// <remarks>Not thread-safe. It runs ahead of the journal: whoever uses it answers nobody before <see cref="Head"/> as of that turn is written.</remarks>
+/// <summary>
+/// What a room's owner holds in memory: the room, the commands that it has executed, and how far both are. Knows no actor, clock
+/// or store.
+/// </summary>
+/// <remarks>
+/// Not thread-safe. It runs ahead of the journal: whoever uses it answers nobody before <see cref="Head"/> as of that turn is
+/// written.
+/// </remarks>
 /// <param name="rules">Of the room, empty.</param>
 internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
 {
@@ -38,7 +44,8 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     public RoomTurn Take(RoomCommand command, CommandId id, long after, long nowUnixMs)
     {
         var turn = Decide(command, id, after, nowUnixMs);
-        return command is JoinCommand && turn.Reply is { Refusal: RoomRefusal.None } joined && _room.ReadsFrom(command.User) is > 1 and var first
+        return command is JoinCommand && turn.Reply is { Refusal: RoomRefusal.None } joined
+            && _room.ReadsFrom(command.User) is > 1 and var first
             ? turn with { Reply = joined with { ReadsFrom = first } }
             : turn;
     }
@@ -74,7 +81,8 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
                 break;
         }
         if (IsEarly(id, after))
-            return new RoomTurn(null, null, new EntityFailure(HostFailure.OutOfOrder, $"The room has not handled command {after}, which comes before {id.Sequence}. Repeat both in order."));
+            return new RoomTurn(null, null, new EntityFailure(
+                HostFailure.OutOfOrder, $"The room has not handled command {after}, which comes before {id.Sequence}. Repeat both in order."));
         var decision = command is FilteredCommand ? RoomRefusal.Filtered : _room.Decide(command, nowUnixMs);
         if (decision.Event is not { } happened)
         {
@@ -126,7 +134,8 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     public bool MayType(string user) => _room.MayType(user);
 
     /// <summary>What the room does of its own accord; null for nothing.</summary>
-    public StoredEvent? Act(RoomCommand command, long nowUnixMs) => _room.Decide(command, nowUnixMs).Event is { } happened ? Record(happened, default, 0, nowUnixMs) : null;
+    public StoredEvent? Act(RoomCommand command, long nowUnixMs) =>
+        _room.Decide(command, nowUnixMs).Event is { } happened ? Record(happened, default, 0, nowUnixMs) : null;
 
     /// <summary>What it says of a user.</summary>
     public RoomStanding Standing(string user, bool withState = false) =>

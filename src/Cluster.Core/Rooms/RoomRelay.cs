@@ -84,6 +84,7 @@ internal sealed class RoomRelay(string key, RoomRelayDriver driver, RoomWindow w
     }
 
     private string[] UsersOf(bool onlyWatching) => ReportsUsers
-        ? [.. Followers.Where(follower => follower.OnlyWatches == onlyWatching).Select(follower => follower.User).OfType<string>().Distinct()]
+        ? [.. Followers.Where(follower => follower.OnlyWatches == onlyWatching)
+            .Select(follower => follower.User).OfType<string>().Distinct()]
         : [];
 }

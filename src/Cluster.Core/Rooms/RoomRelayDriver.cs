@@ -43,7 +43,8 @@ internal sealed class RoomRelayDriver : EntityRelays<RoomItem>
         base.Dispose();
     }
 
-    protected override Task<IReadOnlyList<RoomItem>?> ReadJournalAsync(string key, long after, int limit) => _host.Store.ReadAsync(key, after, limit);
+    protected override Task<IReadOnlyList<RoomItem>?> ReadJournalAsync(string key, long after, int limit) =>
+        _host.Store.ReadAsync(key, after, limit);
 
     protected override EntityRelay<RoomItem> NewRelay(string key) => new RoomRelay(key, this, new RoomWindow());
 

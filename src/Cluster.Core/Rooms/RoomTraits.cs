@@ -14,7 +14,12 @@ internal sealed record RoomTraits(RoomKind Kind, string Mark, string IdPrefix, s
         new(RoomKind.Public, "", "room/", "room") { HasPublicName = true },
         new(RoomKind.Private, "\u0003", "private/", "private room"),
         new(RoomKind.Direct, "\u0004", "direct/", "conversation"),
-        new(RoomKind.Conference, "\u0002", "conference/", "conference") { HasPublicName = true, HasAttendance = true, HasPlainMessages = true },
+        new(RoomKind.Conference, "\u0002", "conference/", "conference")
+        {
+            HasPublicName = true,
+            HasAttendance = true,
+            HasPlainMessages = true,
+        },
     ];
 
     /// <summary>Messages to users may show its name.</summary>

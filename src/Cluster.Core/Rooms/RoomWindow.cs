@@ -31,9 +31,13 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
     public void DropThrough(Predicate<RoomItem> fits) => Items.RemoveRange(0, 1 + Items.FindLastIndex(fits));
 
     /// <summary>A page as of a head that the owner named; false when some of it must be read from the journal.</summary>
-    public bool TryPage(long after, List<RoomItem> into, int max, long head) => TryRead(after, into, max) && (into.Count == max || Last >= head);
+    public bool TryPage(long after, List<RoomItem> into, int max, long head) =>
+        TryRead(after, into, max) && (into.Count == max || Last >= head);
 
-    /// <summary>Items that were read from the journal, in order and without a gap: what joins the window's beginning stays, so that it is there while the store is away.</summary>
+    /// <summary>
+    /// Items that were read from the journal, in order and without a gap: what joins the window's beginning stays, so that it is
+    /// there while the store is away.
+    /// </summary>
     public void Preceded(IReadOnlyList<RoomItem> items)
     {
         var room = WindowMax - (WindowMax / 8) - Items.Count; // As after a cut: what comes next must not cut it off again at once.
@@ -60,7 +64,8 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
     private void Amend(RoomItem by)
     {
         if (by.Event is not ChangedEvent changed) return;
-        if (At(changed.Of) is { Event: SaidEvent message } item && changed.Apply(message, by.Seq) is var now && now != message) Replace(item, now);
+        if (At(changed.Of) is { Event: SaidEvent message } item && changed.Apply(message, by.Seq) is var now && now != message)
+            Replace(item, now);
         if (changed is ReactedEvent) return;
         // Its former content goes wherever it stood, also if the message itself is older than the window.
         for (var seq = by.Seq - 1; seq > Math.Max(Before, changed.Of); seq--)

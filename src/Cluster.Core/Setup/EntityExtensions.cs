@@ -19,7 +19,9 @@ public static class EntityExtensions
     /// <see cref="IEntities{TState, TCommand, TEvent}"/>, which <see cref="ClusterServices.AddClusterServices"/> provides.
     /// </summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>, after <c>WithClusterNode</c> or after <c>WithClustering</c>.</param>
-    /// <param name="kind">1 to 64 letters, digits, '-', '_' or '.', in any case. The events are stored under it, so it never changes.</param>
+    /// <param name="kind">
+    /// 1 to 64 letters, digits, '-', '_' or '.', in any case. The events are stored under it, so it never changes.
+    /// </param>
     /// <param name="rules">What the entities do.</param>
     /// <param name="options">Null for the defaults.</param>
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
@@ -39,7 +41,8 @@ public static class EntityExtensions
         var fault = !PlainName.Is(name) ? $"is no name; {PlainName.Mend}"
             : s_reserved.Contains(name) ? "is one of ActorCluster's own; rename it"
             : kinds.Kinds.Any(other => other.Name == name) ? "was added twice; rename one"
-            : kinds.Find<EntityKind<TState, TCommand, TEvent>>() is { } same ? $"has the same three types as '{same.Name}'; give it a type of its own"
+            : kinds.Find<EntityKind<TState, TCommand, TEvent>>() is { } same
+                ? $"has the same three types as '{same.Name}'; give it a type of its own"
             : null;
         if (fault is not null) throw new ClusterStartException($"WithEntities: the kind '{kind}' {fault}.");
 

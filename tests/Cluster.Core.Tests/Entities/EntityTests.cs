@@ -14,7 +14,8 @@ using Akka.Streams.Dsl;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 using Xunit.Abstractions;
-using IWallets = ActorCluster.Entities.IEntities<ActorCluster.Tests.Entities.Wallet, ActorCluster.Tests.Entities.WalletCommand, ActorCluster.Tests.Entities.WalletEvent>;
+using IWallets = ActorCluster.Entities.IEntities<
+    ActorCluster.Tests.Entities.Wallet, ActorCluster.Tests.Entities.WalletCommand, ActorCluster.Tests.Entities.WalletEvent>;
 
 namespace ActorCluster.Tests.Entities;
 
@@ -57,7 +58,8 @@ public sealed class EntityTests(ITestOutputHelper output)
             Assert.Equal(["eve", null, null, null], entries.Select(entry => entry.User));
         }
 
-        await TestCluster.UntilAsync("no timer is left", () => new TestStore(nodes[1].Node.Store).Execute("SELECT 1 FROM ac_entity_timer") is null);
+        await TestCluster.UntilAsync(
+            "no timer is left", () => new TestStore(nodes[1].Node.Store).Execute("SELECT 1 FROM ac_entity_timer") is null);
     }
 
     [Fact]
@@ -91,7 +93,8 @@ public sealed class EntityTests(ITestOutputHelper output)
 
         Assert.Equal("Entity wallet/good: The rules have thrown InvalidOperationException: no decision", thrown.Message);
         Assert.False(thrown.MayHaveTakenEffect || thrown.IsTransient);
-        Assert.All([unreadable, unheard], failure => Assert.Contains("No event is named 'future'", failure.Message, StringComparison.Ordinal));
+        Assert.All(
+            [unreadable, unheard], failure => Assert.Contains("No event is named 'future'", failure.Message, StringComparison.Ordinal));
         foreach (var id in new[] { "", "a\nb", "\ud800", new string('x', 129) })
             await Assert.ThrowsAsync<ArgumentException>("id", () => wallets.GetAsync(id));
         await Assert.ThrowsAsync<ArgumentException>("command", () => wallets.SendAsync("good", new UnlistedCommand()));
@@ -100,7 +103,8 @@ public sealed class EntityTests(ITestOutputHelper output)
         // A timer whose rule fails is put off, and its entity still takes commands.
         await wallets.SendAsync("stuck", new Misbehave("throw"));
         await wallets.SendAsync("stuck", new Limit(_clock.GetUtcNow().AddHours(-1)));
-        await TestCluster.UntilAsync("it is put off", () => (long)store.Execute("SELECT due FROM ac_entity_timer")! > _clock.GetUtcNow().ToUnixTimeMilliseconds());
+        await TestCluster.UntilAsync(
+            "it is put off", () => (long)store.Execute("SELECT due FROM ac_entity_timer")! > _clock.GetUtcNow().ToUnixTimeMilliseconds());
         Assert.Null((await wallets.SendAsync("stuck", new Limit(null))).Rejection);
 
         await node.Rooms.JoinAsync("good", "eve");
@@ -119,9 +123,11 @@ public sealed class EntityTests(ITestOutputHelper output)
         await StockCluster.ReadyAsync(updated);
         var wallets = updated.GetRequiredService<IWallets>();
 
-        foreach (var id in s_ids) Assert.Equal(new EntityReply(1), await AnswerAsync(() => wallets.SendAsync(id, new Pay(5), once: Guid.AllBitsSet)));
+        foreach (var id in s_ids)
+            Assert.Equal(new EntityReply(1), await AnswerAsync(() => wallets.SendAsync(id, new Pay(5), once: Guid.AllBitsSet)));
 
-        Assert.Equal(["actorcluster-entity-wallet", "shop"], Akka.Cluster.Cluster.Get(updated.GetRequiredService<Akka.Actor.ActorSystem>()).SelfRoles.Order());
+        Assert.Equal(
+            ["actorcluster-entity-wallet", "shop"], Akka.Cluster.Cluster.Get(updated.GetRequiredService<Akka.Actor.ActorSystem>()).SelfRoles.Order());
     }
 
     [Theory]
@@ -179,7 +185,8 @@ public sealed class EntityTests(ITestOutputHelper output)
         await wallets.SendAsync("w", new Limit(_clock.GetUtcNow().AddHours(1)));
         await Task.WhenAll(Enumerable.Range(0, 150).Select(_ => wallets.SendAsync("w", new Pay(1))));
         await TestCluster.UntilAsync(
-            "it has a snapshot", () => new TestStore(node.Node.Store).Execute("SELECT 1 FROM ac_snapshot WHERE persistence_id = 'entity/wallet/w'") is not null);
+            "it has a snapshot",
+                () => new TestStore(node.Node.Store).Execute("SELECT 1 FROM ac_snapshot WHERE persistence_id = 'entity/wallet/w'") is not null);
         var backup = (string)(await ToolTests.JsonAsync("backup", $"{net.Folder}/kept", "--store", $"sqlite:{net.Store}"))["backup"]!;
         await node.StopAsync();
         await ToolTests.JsonAsync("restore", backup, "--store", store);
@@ -192,7 +199,8 @@ public sealed class EntityTests(ITestOutputHelper output)
         await TestCluster.UntilAsync("the timer has fired", () => restored.Execute("SELECT 1 FROM ac_entity_timer") is null);
         wallets = node.Get<IWallets>();
         var events = await PersistenceQuery.Get(node.System).ReadJournalFor<ClusterReadJournal>(ClusterReadJournal.Identifier)
-            .CurrentEventsByPersistenceId("entity/wallet/w", 152, long.MaxValue).RunWith(Sink.Seq<EventEnvelope>(), node.System.Materializer());
+            .CurrentEventsByPersistenceId("entity/wallet/w", 152, long.MaxValue)
+                .RunWith(Sink.Seq<EventEnvelope>(), node.System.Materializer());
         Assert.Equal([new Paid(1), new Expired()], events.Select(envelope => wallets.Read(envelope)!.Event));
         Assert.Equal(events.Select(wallets.Read), await ListenAsync(wallets, "w", count: 2, after: 151));
         Assert.Equal(new EntityReply(1), await wallets.SendAsync("w", new Pay(5), once: key));

@@ -92,7 +92,8 @@ public sealed class JsonMemoryTests
         var unknown = new JsonEvent(new NamedJson("System.Diagnostics.Process", "{}"u8.ToArray()), Now, null);
 
         Assert.Equal(300, StateOf(_memory).Balance);
-        Assert.StartsWith("No event is named 'System.", Assert.Throws<InvalidDataException>(() => _memory.Replay(unknown, 2)).Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "No event is named 'System.", Assert.Throws<InvalidDataException>(() => _memory.Replay(unknown, 2)).Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -100,7 +101,8 @@ public sealed class JsonMemoryTests
     {
         Take(new Pay(5));
         var snapshot = (JsonSnapshot)_memory.Save(Now)!;
-        var newer = new EntityKind<Wallet, WalletCommand, WalletEvent>("wallet", new Wallets { StateVersion = 2 }, new EntityOptions().Json);
+        var newer = new EntityKind<Wallet, WalletCommand, WalletEvent>(
+            "wallet", new Wallets { StateVersion = 2 }, new EntityOptions().Json);
         var renamed = new EntityKind<Wallet, WalletCommand, WalletEvent>("wallet", new Wallets(), new JsonSerializerOptions());
 
         Assert.False(newer.NewMemory(s_kind.KeyOf("w")).TryRestore(snapshot, 1));
@@ -147,7 +149,8 @@ public sealed class JsonMemoryTests
     }
 
     private JsonCall Call(WalletCommand command) =>
-        new(s_kind.KeyOf("w"), ++_number, new CommandId(new ClientId((UInt128)_number), 1), s_kind.Commands.Write(command).Written, User: null);
+        new(s_kind.KeyOf("w"), ++_number, new CommandId(new ClientId((UInt128)_number), 1),
+            s_kind.Commands.Write(command).Written, User: null);
 
     private JsonTurn Take(WalletCommand command) => Take(Call(command));
 

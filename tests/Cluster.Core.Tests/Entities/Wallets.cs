@@ -78,7 +78,8 @@ public sealed class Wallets : IEntityRules<Wallet, WalletCommand, WalletEvent>
 
     public EntityTimer<WalletCommand>? TimerOf(Wallet state) => state.ExpiresAt is { } at ? new(at, new Expire()) : null;
 
-    public WalletEvent? Upgrade(string name, JsonElement data) => name == "paid-euros" ? new Paid(100 * data.GetProperty("euros").GetInt64()) : null;
+    public WalletEvent? Upgrade(string name, JsonElement data) =>
+        name == "paid-euros" ? new Paid(100 * data.GetProperty("euros").GetInt64()) : null;
 
     private static IEnumerable<WalletEvent> EventsOf(string how) => how switch
     {

@@ -17,7 +17,8 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     private readonly EntityCalls _calls = kinds.Host.Calls;
     private readonly CommandIds _ids = new();
 
-    public Task<EntityReply> SendAsync(string id, TCommand command, string? user = null, Guid? once = null, CancellationToken cancel = default)
+    public Task<EntityReply> SendAsync(
+        string id, TCommand command, string? user = null, Guid? once = null, CancellationToken cancel = default)
     {
         var key = KeyOf(id);
         ArgumentNullException.ThrowIfNull(command);
@@ -64,7 +65,8 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         try
         {
             var result = await answer.WaitAsync(cancel).ConfigureAwait(false);
-            return result.Error is null ? result : throw new EntityException($"Entity {EntityKind.Describe(key)}: {result.Error}", false, false);
+            return result.Error is null ? result
+                : throw new EntityException($"Entity {EntityKind.Describe(key)}: {result.Error}", false, false);
         }
         catch (HostException failure)
         {
@@ -88,7 +90,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
 
     private async Task<EntityView<TState>> GetByKeyAsync(string key, CancellationToken cancel)
     {
-        var answer = _calls.AskAsync<JsonResult>(new JsonQuery(key, _calls.NextNumber(), WithState: true));
+        var answer = JsonQuery.AskAsync(_calls, key, withState: true);
         var result = await ResultAsync(key, answer, isCommand: false, cancel).ConfigureAwait(false);
         try
         {
@@ -100,7 +102,8 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         }
     }
 
-    private async IAsyncEnumerable<EntityEntry<TEvent>> ListenByKeyAsync(string key, long after, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<EntityEntry<TEvent>> ListenByKeyAsync(
+        string key, long after, [EnumeratorCancellation] CancellationToken cancel)
     {
         using var reader = new RelayReader<JsonItem>(kinds.Relays, key, await StartAsync(key, after, cancel).ConfigureAwait(false));
         var items = reader.ReadAsync(cancel).GetAsyncEnumerator(cancel);
@@ -122,7 +125,10 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         }
     }
 
-    /// <summary>An entity that cannot be loaded answers no subscription, so it is asked first. A restore may have removed the cursor's event.</summary>
+    /// <summary>
+    /// An entity that cannot be loaded answers no subscription, so it is asked first. A restore may have removed the cursor's
+    /// event.
+    /// </summary>
     private async Task<long> StartAsync(string key, long after, CancellationToken cancel)
     {
         try

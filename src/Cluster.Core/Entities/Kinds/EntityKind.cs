@@ -20,7 +20,8 @@ internal abstract class EntityKind(string name)
 
     public static string PersistenceIdOf(string key) => string.Concat(IdPrefix, key.AsSpan(1));
 
-    public static string KeyOfPersistenceId(string id) => id.StartsWith(IdPrefix, StringComparison.Ordinal) ? Mark + id[IdPrefix.Length..] : "";
+    public static string KeyOfPersistenceId(string id) =>
+        id.StartsWith(IdPrefix, StringComparison.Ordinal) ? Mark + id[IdPrefix.Length..] : "";
 
     /// <summary>For messages, such as "auction/lot-7".</summary>
     public static string Describe(string key) => key[1..];

@@ -15,7 +15,8 @@ internal sealed class EntityKindFeature : RegionFeature
     /// <summary>Nodes must agree on it, for as long as a cluster lives.</summary>
     private const int Shards = 64;
 
-    private static readonly HashCodeMessageExtractor s_extractor = HashCodeMessageExtractor.Create(Shards, message => (message as IEntityMessage)?.Key);
+    private static readonly HashCodeMessageExtractor s_extractor = HashCodeMessageExtractor.Create(Shards, message =>
+        (message as IEntityMessage)?.Key);
 
     private readonly EntityHost _host;
     private readonly EntityRegion _region;
@@ -55,14 +56,16 @@ internal sealed class EntityKindFeature : RegionFeature
     {
         base.Configure(context);
         if (OwnRole is not null && !Cluster.Get(context.System).SelfRoles.Contains(OwnRole))
-            throw new ClusterStartException($"WithEntities: a later call has replaced akka.cluster.roles. Add '{Kind.Name}' after that call.");
+            throw new ClusterStartException(
+                $"WithEntities: a later call has replaced akka.cluster.roles. Add '{Kind.Name}' after that call.");
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
         var cluster = Cluster.Get(context.System);
         var poller = new TimerPoller(Kind.Name, _host, _timers, JournalStore.Of(context.System), context.Log);
-        context.WhileServing.Start(stop => poller.RunAsync(() => cluster.State.RoleLeader(Plan!.Role) == cluster.SelfAddress, stop), context.Log);
+        context.WhileServing.Start(
+            stop => poller.RunAsync(() => cluster.State.RoleLeader(Plan!.Role) == cluster.SelfAddress, stop), context.Log);
     }
 
     protected override async Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan)
@@ -74,5 +77,6 @@ internal sealed class EntityKindFeature : RegionFeature
         return region;
     }
 
-    private Props PropsOf(string key) => EntitySetup.PropsOf(() => new JsonEntityActor(key, Kind.Name, _host.Setup, Kind.NewMemory(key), _timers));
+    private Props PropsOf(string key) =>
+        EntitySetup.PropsOf(() => new JsonEntityActor(key, Kind.Name, _host.Setup, Kind.NewMemory(key), _timers));
 }

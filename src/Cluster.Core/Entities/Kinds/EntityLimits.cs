@@ -15,7 +15,8 @@ internal static class EntityLimits
     {
         ArgumentNullException.ThrowIfNull(name, parameter);
         if (name.Length is 0 or > NameCharacters || !IsPlainText(name))
-            throw new ArgumentException($"Give 1 to {NameCharacters} characters of well-formed text, without control characters.", parameter);
+            throw new ArgumentException(
+                $"Give 1 to {NameCharacters} characters of well-formed text, without control characters.", parameter);
     }
 
     private static bool IsPlainText(string text)

@@ -21,7 +21,9 @@ public interface IEntities<TState, TCommand, TEvent>
     /// had events, and has no effect.
     /// </param>
     /// <param name="cancel">Stops the wait; the command may still take effect.</param>
-    /// <exception cref="ArgumentException">The id or user is invalid, or the command has no name, is too large or cannot be serialized.</exception>
+    /// <exception cref="ArgumentException">
+    /// The id or user is invalid, or the command has no name, is too large or cannot be serialized.
+    /// </exception>
     /// <exception cref="EntityException">There was no reply, the rules have failed, or the key was used for another command.</exception>
     Task<EntityReply> SendAsync(string id, TCommand command, string? user = null, Guid? once = null, CancellationToken cancel = default);
 
@@ -30,7 +32,9 @@ public interface IEntities<TState, TCommand, TEvent>
     /// <exception cref="EntityException">There was no reply.</exception>
     Task<EntityView<TState>> GetAsync(string id, CancellationToken cancel = default);
 
-    /// <summary>The committed events, in order, each once and without a gap. The stream waits through failures, and never ends by itself.</summary>
+    /// <summary>
+    /// The committed events, in order, each once and without a gap. The stream waits through failures, and never ends by itself.
+    /// </summary>
     /// <param name="id">The entity's.</param>
     /// <param name="after">The sequence number of the last event that the caller has; 0 for all events.</param>
     /// <param name="cancel">Ends it.</param>
@@ -66,7 +70,8 @@ public sealed record EntityEntry<TEvent>(string Id, long Seq, DateTimeOffset At,
 /// <param name="mayHaveTakenEffect">Whether the call may have taken effect, or still may.</param>
 /// <param name="isTransient">Whether the same call may succeed later.</param>
 /// <param name="inner">The cause, if it arose on this node.</param>
-public sealed class EntityException(string message, bool mayHaveTakenEffect, bool isTransient, Exception? inner = null) : Exception(message, inner)
+public sealed class EntityException(string message, bool mayHaveTakenEffect, bool isTransient, Exception? inner = null)
+    : Exception(message, inner)
 {
     /// <summary>Whether the call may have taken effect, or still may. Retry it with the same idempotency key to be sure.</summary>
     public bool MayHaveTakenEffect { get; } = mayHaveTakenEffect;

@@ -18,7 +18,9 @@ public interface IEntityRules<TState, TCommand, TEvent>
     /// <summary>The state of an entity without events.</summary>
     TState Initial { get; }
 
-    /// <summary>Raise it when <see cref="Apply"/> gives stored events another meaning. Snapshots of other versions are then ignored.</summary>
+    /// <summary>
+    /// Raise it when <see cref="Apply"/> gives stored events another meaning. Snapshots of other versions are then ignored.
+    /// </summary>
     int StateVersion => 1;
 
     /// <summary>Returns the events of a command, or its rejection. If it throws, the call fails and nothing is stored.</summary>

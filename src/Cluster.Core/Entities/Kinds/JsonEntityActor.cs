@@ -33,7 +33,8 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
             case JsonQuery query when Admit(query, sender):
                 var timerError = FireDueTimers(NowUnixMs);
                 var result = _memory.Query(query.WithState);
-                ReplyAfterConfirmation(sender, new EntityAnswer(query.Number, query.WithState ? result : result with { Error = timerError }));
+                ReplyAfterConfirmation(
+                    sender, new EntityAnswer(query.Number, query.WithState ? result : result with { Error = timerError }));
                 break;
             default:
                 base.Serve(message, sender);

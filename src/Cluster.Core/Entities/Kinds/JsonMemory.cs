@@ -29,7 +29,9 @@ internal interface IJsonMemory : IEntityMemory
     JsonResult Query(bool withState);
 }
 
-/// <summary>Runs the application's rules for one entity. A command changes it only if all its events and the new state can be stored.</summary>
+/// <summary>
+/// Runs the application's rules for one entity. A command changes it only if all its events and the new state can be stored.
+/// </summary>
 internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TCommand, TEvent> kind, string id) : IJsonMemory
     where TState : notnull
     where TCommand : class
@@ -61,7 +63,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         if (_withoutEvents.Find(call) is { } first) return new JsonTurn(first, []);
         var turn = _window.Find(call.Id, out var executed) switch
         {
-            CommandKnowledge.Repeat when executed.Mark == call.Fingerprint => new JsonTurn(new JsonResult(executed.Seq), []) { IsRetry = true },
+            CommandKnowledge.Repeat when executed.Mark == call.Fingerprint =>
+                new JsonTurn(new JsonResult(executed.Seq), []) { IsRetry = true },
             CommandKnowledge.Repeat => Failed("This idempotency key was used for another command. Give each command a key of its own."),
             CommandKnowledge.TooOld => Failed(CommandWindow.TooOld(call.Id).Text),
             _ => Try(call, nowUnixMs),
@@ -181,7 +184,12 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         var json = kind.WriteState(state);
         var timer = kind.Rules.TimerOf(state);
         var fired = call is null ? DueOf(_timer) : _timerFired;
-        rows[^1] = rows[^1] with { Command = call?.Id ?? default, Fingerprint = call?.Fingerprint ?? 0, TimerFired = fired == DueOf(timer) ? fired : 0 };
+        rows[^1] = rows[^1] with
+        {
+            Command = call?.Id ?? default,
+            Fingerprint = call?.Fingerprint ?? 0,
+            TimerFired = fired == DueOf(timer) ? fired : 0,
+        };
 
         _state = state;
         _stateJson = json;

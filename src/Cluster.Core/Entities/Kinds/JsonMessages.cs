@@ -3,11 +3,13 @@ using ActorCluster.Persistence;
 namespace ActorCluster.Entities;
 
 /// <summary>A command for one of the application's entities, which is answered with a <see cref="JsonResult"/>.</summary>
-internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson Command, string? User) : EntityCall(Key, Number, Id, Unordered)
+internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson Command, string? User)
+    : EntityCall(Key, Number, Id, Unordered)
 {
     public override string Method => $"{Key.AsSpan(1, Key.IndexOf('/', StringComparison.Ordinal))}{Command.Name}";
 
-    public override int Size => Command.Json.Length + FrameBudget.OfText(Key.Length + Command.Name.Length + (User?.Length ?? 0) + Trace.Length);
+    public override int Size =>
+        Command.Json.Length + FrameBudget.OfText(Key.Length + Command.Name.Length + (User?.Length ?? 0) + Trace.Length);
 
     /// <summary>Tells a retry from another command with the same idempotency key. It is stored, so it never changes (FNV-1a).</summary>
     public uint Fingerprint
@@ -23,7 +25,12 @@ internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson
 }
 
 /// <summary>Asks for a <see cref="JsonResult"/>. Like a command, it first fires a timer that is due.</summary>
-internal sealed record JsonQuery(string Key, long Number, bool WithState) : EntityRequest(Key, Number);
+internal sealed record JsonQuery(string Key, long Number, bool WithState) : EntityRequest(Key, Number)
+{
+    /// <exception cref="HostException">There was no answer.</exception>
+    public static Task<JsonResult> AskAsync(EntityCalls calls, string key, bool withState = false) =>
+        calls.AskAsync<JsonResult>(new JsonQuery(key, calls.NextNumber(), withState));
+}
 
 /// <summary>What one of the application's entities answers.</summary>
 /// <param name="Seq">Of a command's last event; else of the entity's newest one.</param>
@@ -73,4 +80,5 @@ internal sealed record JsonItem(long Seq, long AtUnixMs, NamedJson Content, stri
 /// <param name="State">As JSON.</param>
 /// <param name="TimerFired">As in <see cref="JsonEvent"/>.</param>
 /// <param name="Clients">The commands whose retry is recognized.</param>
-internal sealed record JsonSnapshot(string Version, byte[] State, long TimerFired, IReadOnlyList<ClientCommands> Clients) : IWire, IReplacesOlder;
+internal sealed record JsonSnapshot(string Version, byte[] State, long TimerFired, IReadOnlyList<ClientCommands> Clients)
+    : IWire, IReplacesOlder;

@@ -19,13 +19,14 @@ internal sealed class JsonRelays(EntityHost host) : EntityRelays<JsonItem>(host,
 
     public override async Task<StreamBounds> BoundsAsync(string key)
     {
-        var result = await _host.Calls.AskAsync<JsonResult>(new JsonQuery(key, _host.Calls.NextNumber(), WithState: false)).ConfigureAwait(false);
+        var result = await JsonQuery.AskAsync(_host.Calls, key).ConfigureAwait(false);
         return new StreamBounds(1, result.Seq, result.HeadAt);
     }
 
     protected override async Task<IReadOnlyList<JsonItem>?> ReadJournalAsync(string key, long after, int limit)
     {
-        var statement = new StoreStatement(_read, ("id", EntityKind.PersistenceIdOf(key)), ("after", after), ("limit", Math.Min(limit, PageMax)));
+        var statement = new StoreStatement(
+            _read, ("id", EntityKind.PersistenceIdOf(key)), ("after", after), ("limit", Math.Min(limit, PageMax)));
         try
         {
             return await _host.Setup.Journal.Reader

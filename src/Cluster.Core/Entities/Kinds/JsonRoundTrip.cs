@@ -9,7 +9,8 @@ internal static class JsonRoundTrip
     public static (byte[] Json, object ReadBack) Of(object value, Type type, JsonSerializerOptions options, int bytesMax, string noun)
     {
         var json = Write(value, type, options, noun);
-        if (json.Length > bytesMax) throw new InvalidDataException($"The {noun} {type.Name} has {json.Length} bytes of JSON; the limit is {bytesMax}.");
+        if (json.Length > bytesMax)
+            throw new InvalidDataException($"The {noun} {type.Name} has {json.Length} bytes of JSON; the limit is {bytesMax}.");
         var readBack = Read(json, type, options, noun);
         var again = Write(readBack, type, options, noun);
         return json.AsSpan().SequenceEqual(again) || JsonElement.DeepEquals(JsonElement.Parse(json), JsonElement.Parse(again))

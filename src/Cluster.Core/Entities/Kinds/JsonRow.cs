@@ -47,14 +47,16 @@ internal static class JsonRow
             var row = document.RootElement;
             var name = row.GetProperty("name").GetString() ?? throw new FormatException("Its name is null.");
             var content = new NamedJson(name, JsonMarshal.GetRawUtf8Value(row.GetProperty("data")).ToArray());
-            return new JsonEvent(content, row.GetProperty("at").GetInt64(), row.TryGetProperty("user", out var user) ? user.GetString() : null)
+            var user = row.TryGetProperty("user", out var named) ? named.GetString() : null;
+            return new JsonEvent(content, row.GetProperty("at").GetInt64(), user)
             {
                 Command = row.TryGetProperty("key", out var key) ? CommandOf(key.GetString()) : default,
                 Fingerprint = row.TryGetProperty("fingerprint", out var fingerprint) ? fingerprint.GetUInt32() : 0,
                 TimerFired = row.TryGetProperty("fired", out var fired) ? fired.GetInt64() : 0,
             };
         }
-        catch (Exception cause) when (cause is JsonException or KeyNotFoundException or InvalidOperationException or FormatException or OverflowException)
+        catch (Exception cause)
+            when (cause is JsonException or KeyNotFoundException or InvalidOperationException or FormatException or OverflowException)
         {
             throw new InvalidDataException($"The row of an event is damaged: {cause.Message}", cause);
         }

@@ -1,6 +1,8 @@
 namespace ActorCluster.Entities;
 
-/// <summary>The latest results without events. A call is resent while its answer is under way, and that copy must not be decided anew.</summary>
+/// <summary>
+/// The latest results without events. A call is resent while its answer is under way, and that copy must not be decided anew.
+/// </summary>
 /// <remarks>Not thread-safe. A caller's own retry has another number, and is decided again.</remarks>
 internal sealed class RecentResults
 {

@@ -4,7 +4,9 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Entities;
 
-/// <summary>Wakes the entities of one kind whose timers are due. Two nodes may do so at once, since the entity fires each timer once.</summary>
+/// <summary>
+/// Wakes the entities of one kind whose timers are due. Two nodes may do so at once, since the entity fires each timer once.
+/// </summary>
 internal sealed partial class TimerPoller(string kind, EntityHost host, TimerTable timers, JournalStore writer, ILogger log)
 {
     private const int PollEveryMs = 250;
@@ -50,7 +52,7 @@ internal sealed partial class TimerPoller(string kind, EntityHost host, TimerTab
         JsonResult result;
         try
         {
-            result = await host.Calls.AskAsync<JsonResult>(new JsonQuery(key, host.Calls.NextNumber(), WithState: false)).ConfigureAwait(false);
+            result = await JsonQuery.AskAsync(host.Calls, key).ConfigureAwait(false);
         }
         catch (HostException failure) when (!failure.IsRetryable)
         {

@@ -3,7 +3,9 @@ using ActorCluster.Storage;
 namespace ActorCluster.Entities;
 
 /// <summary>When to wake which entity. The entity's state says what is due then, so a needless row does no harm.</summary>
-/// <remarks><c>seq</c> is the event that was committed with the row; <c>due</c> is in milliseconds since 1970, by the nodes' clocks.</remarks>
+/// <remarks>
+/// <c>seq</c> is the event that was committed with the row; <c>due</c> is in milliseconds since 1970, by the nodes' clocks.
+/// </remarks>
 internal sealed class TimerTable(StoreAddress store)
 {
     private const string Name = "ac_entity_timer";
@@ -33,7 +35,8 @@ internal sealed class TimerTable(StoreAddress store)
     /// <summary>Moves a row or deletes it, unless a later event has written it since.</summary>
     public StoreStatement Move(string id, long seq, long due) => due == 0
         ? new StoreStatement($"DELETE FROM {_table} WHERE persistence_id = @id AND seq = @seq", ("id", id), ("seq", seq))
-        : new StoreStatement($"UPDATE {_table} SET due = @due WHERE persistence_id = @id AND seq = @seq", ("id", id), ("seq", seq), ("due", due));
+        : new StoreStatement(
+            $"UPDATE {_table} SET due = @due WHERE persistence_id = @id AND seq = @seq", ("id", id), ("seq", seq), ("due", due));
 
     /// <summary>The rows of a kind that are due, the earliest first.</summary>
     public Task<List<(string Id, long Seq)>> DueAsync(StoreReader reader, string kind, long nowUnixMs, int limit) => reader.ReadAsync(
