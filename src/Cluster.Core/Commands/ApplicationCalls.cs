@@ -14,12 +14,14 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
     private int _running;
     private long _reportAt;
 
+    public static bool IsRegistered<T>(IServiceProvider services) => IsRegistered(services, typeof(T));
+
     /// <summary>A container that cannot say so is asked for the service, since a rule that is overlooked would allow everything.</summary>
-    public static bool IsRegistered<T>(IServiceProvider services)
+    public static bool IsRegistered(IServiceProvider services, Type service)
     {
-        if (services.GetService<IServiceProviderIsService>() is { } registry) return registry.IsService(typeof(T));
+        if (services.GetService<IServiceProviderIsService>() is { } registry) return registry.IsService(service);
         using var scope = services.CreateScope();
-        return scope.ServiceProvider.GetService<T>() is not null;
+        return scope.ServiceProvider.GetService(service) is not null;
     }
 
     /// <summary>True at most once in ten seconds, so that code which fails for every message does not flood the log.</summary>

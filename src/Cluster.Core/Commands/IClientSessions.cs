@@ -20,8 +20,8 @@ public interface IClientSessions
     Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default);
 
     /// <summary>
-    /// Asks the application's policy again, on all nodes, whether a user may read each room that they subscribe to. Call it after you
-    /// have taken a permission away. Returns when every member has confirmed it, or after <c>Cluster:Limits:AskTimeout</c>.
+    /// Asks the application's policy again, on all nodes, whether a user may read each room and entity that they follow. Call it after
+    /// you have taken a permission away. Returns when every member has confirmed it, or after <c>Cluster:Limits:AskTimeout</c>.
     /// </summary>
     /// <remarks>
     /// A subscription that is rejected, or for which the policy fails, ends with <c>left</c>. The user stays a member of a chat room,

@@ -28,6 +28,9 @@ internal abstract record ClientFrame
         /// <summary>With what is asked of a conference's media server.</summary>
         public MediaRequest? Media { get; init; }
 
+        /// <summary>With the commands for the application's entities.</summary>
+        public EntityFields? Entity { get; init; }
+
         /// <summary>The names that the client gave as <c>users</c> and that nobody has.</summary>
         public ImmutableArray<string> Unknown { get; init; } = [];
     }
@@ -129,12 +132,21 @@ internal abstract record ClientFrame
     {
         if (NumberOf(root, "prev", 0) is not (>= 0 and var prev) || prev >= id) return new BadCommand(id, "prev is no whole number from 0 to below id.");
         if (name == "say" && IsPlain(root, address)) return new Command(id, name, address, TextOf(root, "text"), prev, -1, -1, []);
+        if (EntityFields.AreOf(name)) return ParseEntity(root, id, name);
         return ParseAll(root, id, name, address, prev) switch
         {
             BadCommand bad => bad with { Prev = prev },
             Command read when FieldCheck.WhyNot(root, read) is { } why => new BadCommand(id, $"{name}: {why}") { Prev = prev },
             var read => read,
         };
+    }
+
+    private static ClientFrame ParseEntity(JsonElement root, long id, string name)
+    {
+        var (fields, lacks) = EntityFields.Parse(root, name);
+        return fields is null
+            ? new BadCommand(id, $"{name} needs {lacks}.")
+            : new Command(id, name, null, null, 0, -1, -1, []) { Entity = fields };
     }
 
     private static ClientFrame ParseAll(JsonElement root, long id, string name, string? address, long prev)
@@ -190,7 +202,7 @@ internal abstract record ClientFrame
         of.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
 
     /// <summary>The number, <paramref name="absent"/> where the field is missing, null where it is something else.</summary>
-    private static long? NumberOf(JsonElement of, string name, long absent)
+    public static long? NumberOf(JsonElement of, string name, long absent)
     {
         if (!of.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null) return absent;
         return value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out var number) ? number : null;

@@ -74,6 +74,10 @@ internal static class CommandBindings
         ["answer"] = MediaCall(),
         ["candidates"] = MediaCall(),
         ["stop"] = MediaCall(),
+        [EntityFields.Send] = new(To.Nobody),
+        [EntityFields.State] = new(To.Nobody),
+        [EntityFields.Follow] = new(To.Nobody),
+        [EntityFields.Unfollow] = new(To.Nobody),
     };
 
     public static Rejection Unknown { get; } = new(Rejection.BadCommand, "Unknown cmd. The client protocol lists all, such as join, say and history.");

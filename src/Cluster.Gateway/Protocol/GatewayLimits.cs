@@ -11,6 +11,7 @@ internal static class GatewayLimits
     public const int BadFrames = 10;
     public const int RoomNameCharacters = ChatNames.CharactersMax;
     public const int RoomsPerSession = 1000;
+    public const int EntitiesPerSession = 100;
     public const int ListMax = 500;
 
     /// <summary>A frame of items ends with the first item that takes it beyond this.</summary>

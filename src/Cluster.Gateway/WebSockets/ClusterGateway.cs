@@ -55,6 +55,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         {
             DisplayNames.Forget(user);
             foreach (var (session, _) in _sessions) session.Names.Erased(user);
+            foreach (var session in _byUser.Of(user)) session.EntityStreams?.EndAll(OpenKinds.NotAllowed);
         };
         Dispatcher = new CommandDispatcher(host)
         {
@@ -67,6 +68,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             Users = services.GetService<UserLookup>(),
         };
         Subscriptions = new SubscriptionServices(Dispatcher, _rooms);
+        Kinds = new OpenKinds(services, log);
         _clock = new Timer(_ => Tick(), null, TickEvery, TickEvery);
     }
 
@@ -85,6 +87,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public RoomRelayDriver Relays => _rooms;
 
     public SubscriptionServices Subscriptions { get; }
+
+    public OpenKinds Kinds { get; }
 
     public bool IsStopped => _isStopped;
 
@@ -206,7 +210,9 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public async Task<int> RecheckAsync(string user)
     {
         var subscribers = _byUser.Of(user).Select(session => session.Subscriber).Concat(Streams.SubscribersOf(user));
-        return (await Task.WhenAll(subscribers.Select(subscriber => subscriber.RecheckAsync())).ConfigureAwait(false)).Sum();
+        var ofRooms = subscribers.Select(subscriber => subscriber.RecheckAsync());
+        var ofEntities = _byUser.Of(user).Select(session => session.EntityStreams?.RecheckAsync() ?? Task.FromResult(0));
+        return (await Task.WhenAll(ofRooms.Concat(ofEntities)).ConfigureAwait(false)).Sum();
     }
 
     public async Task StopAsync(string reason)

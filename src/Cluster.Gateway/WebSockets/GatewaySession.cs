@@ -17,6 +17,7 @@ internal sealed class GatewaySession
     private readonly WebSocket _socket;
     private readonly CancellationTokenSource _closed = new();
     private SessionPages? _pages;
+    private volatile SessionEntities? _entities;
 
     public GatewaySession(ClusterGateway gateway, WebSocket socket, Handshake handshake, ILogger log)
     {
@@ -77,6 +78,18 @@ internal sealed class GatewaySession
             lock (Lock) return _pages ??= new SessionPages(this);
         }
     }
+
+    /// <summary>Created by the first command for one of the application's entities.</summary>
+    public SessionEntities Entities
+    {
+        get
+        {
+            lock (Lock) return _entities ??= new SessionEntities(this);
+        }
+    }
+
+    /// <summary>Null if the connection has never used an entity.</summary>
+    public EntityStreams? EntityStreams => _entities?.Streams;
 
     public string User => Subscriber.User;
 

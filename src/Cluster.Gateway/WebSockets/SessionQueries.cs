@@ -13,6 +13,7 @@ internal static class SessionQueries
     {
         QueryBinding { IsPage: true } page => session.Pages.QueryAsync(command, page, page.RequestOf(key, command)),
         QueryBinding query => SendAsync(session, QueryAsync(session, command, query, query.RequestOf(key, command))),
+        _ when command.Entity is { } fields => session.Entities.AnswerAsync(command.Id, command.Name, fields),
         _ => command.Name switch
         {
             "history" => new HistoryQuery(session, command, key!).AnswerAsync(),

@@ -116,6 +116,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         try
         {
             await session.Subscriber.RenewAsync(renewed.ToCaller()).ConfigureAwait(false);
+            if (session.EntityStreams is { } entities) await entities.RecheckAsync().ConfigureAwait(false);
             return null;
         }
         catch (HostException failure)

@@ -33,6 +33,8 @@ internal abstract class EntityKind(string name)
     public bool Has(string key) => key.StartsWith(_keyPrefix, StringComparison.Ordinal);
 
     public abstract IJsonMemory NewMemory(string key);
+
+    public abstract IClientKind ForClients();
 }
 
 /// <summary>The rules of a kind, with the JSON of its types. Thread-safe.</summary>
@@ -71,6 +73,8 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     public string StateVersion { get; }
 
     public override IJsonMemory NewMemory(string key) => new JsonMemory<TState, TCommand, TEvent>(this, IdOf(key));
+
+    public override IClientKind ForClients() => new ClientKind<TState, TCommand, TEvent>(this, _json);
 
     /// <inheritdoc cref="JsonRoundTrip.Of" path="/exception" />
     public byte[] WriteState(TState state) => JsonRoundTrip.Of(state, typeof(TState), _json, EntityLimits.StateBytes, "state").Json;

@@ -14,10 +14,12 @@ internal static class EntityLimits
     public static void ExpectName(string name, string parameter)
     {
         ArgumentNullException.ThrowIfNull(name, parameter);
-        if (name.Length is 0 or > NameCharacters || !IsPlainText(name))
+        if (!IsName(name))
             throw new ArgumentException(
                 $"Give 1 to {NameCharacters} characters of well-formed text, without control characters.", parameter);
     }
+
+    public static bool IsName(string name) => name.Length is > 0 and <= NameCharacters && IsPlainText(name);
 
     private static bool IsPlainText(string text)
     {

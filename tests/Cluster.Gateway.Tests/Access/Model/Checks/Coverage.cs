@@ -9,10 +9,13 @@ namespace ActorCluster.Gateway.Tests.Access.Model;
 /// <summary>Compares what the product offers with what the sequences have used, so that a new command needs a rule. Thread-safe.</summary>
 internal sealed class Coverage
 {
+    /// <summary>The model has none of the application's entities. <see cref="ClientEntityTests"/> checks who may use them.</summary>
+    private static readonly string[] s_coveredElsewhere = ["entityCommand", "entityState", "follow", "unfollow"];
+
     private readonly ConcurrentDictionary<string, bool> _used = [];
 
     /// <summary>The commands, acts and routes that no step has used.</summary>
-    public List<string> Unused => [.. Offered().Except(_used.Keys)];
+    public List<string> Unused => [.. Offered().Except(s_coveredElsewhere).Except(_used.Keys)];
 
     /// <summary>Only for a call that has passed all checks of the product.</summary>
     public void Add(Call call)

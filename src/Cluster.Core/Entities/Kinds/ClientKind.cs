@@ -1,0 +1,83 @@
+using System.Security.Claims;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorCluster.Entities;
+
+/// <summary>A kind of entity as clients use it, for a gateway, which does not know its types. Thread-safe.</summary>
+internal interface IClientKind
+{
+    /// <summary>The service that opens the kind to clients.</summary>
+    Type PolicyType { get; }
+
+    /// <summary>Reads a client's command, and writes it as the application would. Null if no command has that name.</summary>
+    /// <exception cref="JsonException">The data does not fit the command. The message may be shown to the client.</exception>
+    (NamedJson Written, object Command)? ReadCommand(NamedJson sent);
+
+    /// <summary>A stored event under its current name, and with its current properties.</summary>
+    /// <exception cref="InvalidDataException">It cannot be read.</exception>
+    NamedJson Upgraded(NamedJson stored);
+
+    ValueTask<bool> MaySendAsync(IServiceProvider scope, ClaimsPrincipal user, string id, object command, CancellationToken cancel);
+
+    ValueTask<bool> MayWatchAsync(IServiceProvider scope, ClaimsPrincipal user, string id, CancellationToken cancel);
+}
+
+/// <inheritdoc />
+internal sealed class ClientKind<TState, TCommand, TEvent>(EntityKind<TState, TCommand, TEvent> kind, JsonSerializerOptions json)
+    : IClientKind
+    where TState : notnull
+    where TCommand : class
+    where TEvent : class
+{
+    private readonly JsonCodec<TCommand> _commands = new(Strict(json), "command");
+
+    public Type PolicyType => typeof(IEntityPolicy<TState, TCommand, TEvent>);
+
+    public (NamedJson Written, object Command)? ReadCommand(NamedJson sent)
+    {
+        try
+        {
+            return _commands.Read(sent) is { } command ? kind.Commands.Write(command) : null;
+        }
+        catch (InvalidDataException cause)
+        {
+            // Any other exception is of the application's constructors or converters, and its text is not meant for clients.
+            throw cause.InnerException as JsonException ?? new JsonException(
+                cause.InnerException is null ? cause.Message : "One of its values is not accepted.", cause);
+        }
+    }
+
+    public NamedJson Upgraded(NamedJson stored) => kind.Events.Write(kind.ReadEvent(stored)).Written;
+
+    public ValueTask<bool> MaySendAsync(IServiceProvider scope, ClaimsPrincipal user, string id, object command, CancellationToken cancel) =>
+        PolicyOf(scope).MaySendAsync(user, id, (TCommand)command, cancel);
+
+    public ValueTask<bool> MayWatchAsync(IServiceProvider scope, ClaimsPrincipal user, string id, CancellationToken cancel) =>
+        PolicyOf(scope).MayWatchAsync(user, id, cancel);
+
+    private static IEntityPolicy<TState, TCommand, TEvent> PolicyOf(IServiceProvider scope) =>
+        scope.GetRequiredService<IEntityPolicy<TState, TCommand, TEvent>>();
+
+    /// <summary>The rules rely on their types, so a client must give a value for each parameter that cannot be null.</summary>
+    private static JsonSerializerOptions Strict(JsonSerializerOptions json)
+    {
+        var strict = new JsonSerializerOptions(json)
+        {
+            RespectNullableAnnotations = true,
+            RespectRequiredConstructorParameters = true,
+            TypeInfoResolver = json.TypeInfoResolver!.WithAddedModifier(AllowMissingNullables),
+        };
+        strict.MakeReadOnly();
+        return strict;
+    }
+
+    private static void AllowMissingNullables(JsonTypeInfo type)
+    {
+        foreach (var property in type.Properties)
+        {
+            if (property.AssociatedParameter is { IsNullable: true, IsMemberInitializer: false }) property.IsRequired = false;
+        }
+    }
+}
