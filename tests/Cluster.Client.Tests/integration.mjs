@@ -198,6 +198,62 @@ const cases = {
     const { found, before, partial } = await asked;
     assert.deepEqual([found.map(({ room, item }) => [room, item.seq, item.text]), before, partial], [[['shop', 7, '@bob']], 41, true]);
   },
+
+  async 'an entity gets a command again under its id, and a lost session ends the wait'() {
+    const { client, socket } = await start({}, {});
+    const lot = client.entity('auction', 'lot-7');
+    const [low, bid, state] = [lot.send('bid', { amount: 1 }), lot.send('bid', { amount: 9 }), lot.get()];
+    const sent = { op: 'cmd', id: 2, cmd: 'entityCommand', kind: 'auction', entity: 'lot-7', name: 'bid', data: { amount: 9 } };
+    socket.tell({ op: 'err', id: 1, code: 'Rejected', message: 'TooLow' });
+    socket.onclose({});
+    await pass(100);
+    sockets[1].greet({});
+    assert.deepEqual([socket.sent[2], sockets[1].sent[1]], [sent, sent]);
+    sockets[1].onclose({});
+    await pass(200);
+    sockets[2].greet({ client: 'c2', resumed: false });
+    assert.deepEqual(sockets[2].sent.slice(1), [{ op: 'cmd', id: 1, cmd: 'entityState', kind: 'auction', entity: 'lot-7' }]);
+    sockets[2].answer({ seq: 4, data: { highest: 9 } });
+    await assert.rejects(low, { code: 'Rejected', message: 'TooLow' });
+    await assert.rejects(bid, { code: 'ClientReset' });
+    assert.deepEqual(await state, { state: { highest: 9 }, seq: 4 });
+  },
+
+  async 'a followed entity resumes at its cursor, and reports a rollback and its end'() {
+    const { client, socket } = await start({}, {});
+    const seen = [];
+    const following = client.entity('auction', 'lot-7').follow(3, event => seen.push(event), { onRewound: after => seen.push(after) });
+    const follow = { op: 'cmd', cmd: 'follow', kind: 'auction', entity: 'lot-7' };
+    socket.answer({ after: 3 });
+    socket.tell({ op: 'event', id: 1, seq: 4, at: 70, name: 'outbid', data: { amount: 9 } });
+    socket.onclose({});
+    await pass(100);
+    sockets[1].greet({});
+    sockets[1].answer({ after: 2, at: 50 });
+    sockets[1].tell({ op: 'unfollowed', id: 2, code: 'Unavailable', retry: true });
+    assert.deepEqual(sockets[1].sent.slice(1), [{ ...follow, id: 2, after: 4, at: 70 }, { ...follow, id: 3, after: 2, at: 50 }]);
+    sockets[1].answer({ after: 2 });
+    sockets[1].tell({ op: 'unfollowed', id: 3, code: 'NotAllowed', message: 'No.', retry: false });
+    await assert.rejects(following, { code: 'NotAllowed' });
+    assert.deepEqual(seen, [{ seq: 4, at: 70, user: null, name: 'outbid', data: { amount: 9 } }, 2]);
+  },
+
+  async 'a signal ends a stream that is open or opening, and so does the end of the client'() {
+    const { client, socket } = await start({}, {});
+    const lot = client.entity('auction', 'lot-7');
+    const stop = new AbortController();
+    const [open, opening, other] = [stop, stop, {}].map(({ signal }) => lot.follow(0, () => assert.fail('delivered'), { signal }));
+    socket.tell({ op: 'ok', id: 1, after: 0 });
+    stop.abort();
+    socket.tell({ op: 'ok', id: 2, after: 0 });
+    for (const id of [1, 2]) socket.tell({ op: 'event', id, seq: 1, at: 1, name: 'opened', data: {} });
+    await Promise.all([open, opening]);
+    assert.deepEqual(socket.sent.filter(frame => frame.cmd === 'unfollow').map(frame => frame.stream), [1, 2]);
+    await assert.rejects(lot.follow(-1, () => {}), { code: 'BadCommand' });
+    await assert.rejects(lot.follow(() => {}), TypeError);
+    client.close();
+    await assert.rejects(other, { code: 'Disposed' });
+  },
 };
 
 await runCases(cases, play => {

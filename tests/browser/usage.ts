@@ -30,6 +30,11 @@ conference.streams.onStream = (_user, _kind, media) => media && document.body.ap
 await conference.join();
 await conference.say('Agenda', { type: 'agenda', data: ['first'] });
 
+const lot = client.entity<{ highest: number }>('auction', 'lot-7');
+const view = await lot.get();
+lot.follow(view.seq, event => console.log(event.name, event.data), { signal: AbortSignal.timeout(1000) }).catch(console.error);
+await lot.send('bid', { amount: view.state.highest + 1 });
+
 const element = document.createElement('actor-cluster-room');
 element.accessToken = signal => fetch('/token', { signal }).then(response => response.text());
 element.renderMessage = item => (item.type === 'order' ? document.createTextNode(item.text) : null);

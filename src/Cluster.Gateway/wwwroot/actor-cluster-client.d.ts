@@ -22,7 +22,7 @@ export type ErrorCode = Open<
   | 'Blocked' | 'OtherDevice' | 'LinkRevoked'
   | 'BadCommand' | 'BadRoomName' | 'FrameTooLong' | 'NotSupported' | 'NotInRoom' | 'NotInvited' | 'NotAllowed' | 'Removed' | 'Closed'
   | 'RoomExists' | 'RoomFull' | 'NoSuchMessage' | 'NoSuchFile' | 'FileTooLarge' | 'TextTooLong' | 'UnknownUser' | 'DataTooLarge'
-  | 'DataTooDeep' | 'Filtered' | 'FilterFailed'>;
+  | 'DataTooDeep' | 'Filtered' | 'FilterFailed' | 'Rejected' | 'UnknownCommand' | 'BadData' | 'TooManyEntities' | 'Faulted'>;
 
 /** Returns the user's token, or nothing to connect without one. The signal is aborted when the client stops waiting. */
 export type AccessTokenCallback = (signal: AbortSignal) => string | null | undefined | Promise<string | null | undefined>;
@@ -147,6 +147,40 @@ export interface OwnRoom {
   at: number;
 }
 
+/** A committed event of one of the application's entities. */
+export interface EntityEvent {
+  /** Without gaps from 1. */
+  seq: number;
+  /** Unix time in milliseconds. */
+  at: number;
+  /** Whose command caused it; null for the application itself, and for a timer. */
+  user: string | null;
+  /** The name in its `JsonDerivedType`. */
+  name: string;
+  data: Json;
+}
+
+/** One of the application's entities. The server's `IEntityPolicy` decides who may use it. */
+export interface Entity<State = Json> {
+  /**
+   * Resolves when the command's events are on stable storage. It takes effect once, through any reconnect. If the rules reject it,
+   * the error's code is `Rejected`, and its message is their reason. Await it before sending a command that must come after it.
+   */
+  send(name: string, data?: {}): Promise<Sequenced>;
+  /** The state, with every command that was acknowledged before, and the `seq` of its newest event. */
+  get(): Promise<{ state: State; seq: number }>;
+  /**
+   * Delivers the events after the `seq` `after`, in order and each once, through any reconnect. A handler that throws ends the client.
+   * Resolves when `signal` is aborted. Rejects if the server denies or ends the stream, or the client ends.
+   * `onRewound`: the database was rolled back, so drop the events after `after`.
+   */
+  follow(
+    after: number,
+    onEvent: (event: EntityEvent) => void,
+    options?: { signal?: AbortSignal; onRewound?: (after: number) => void },
+  ): Promise<void>;
+}
+
 export type ConnectionChange =
   | { state: 'connected'; node: string; resumed: boolean }
   | { state: 'lost' | 'goAway'; reason: string }
@@ -239,6 +273,9 @@ export class ClusterClient {
   /** Replaces the watched users. Repeat it after each reconnect. */
   watch(users: readonly string[]): Promise<Sequenced & { unknown: string[] }>;
   status(show: Availability, text?: string): Promise<Sequenced>;
+
+  /** One of the application's entities. This sends nothing. */
+  entity<State = Json>(kind: string, id: string): Entity<State>;
 
   /** The raw commands of a conference. Use the class `Conference` instead. */
   conference(

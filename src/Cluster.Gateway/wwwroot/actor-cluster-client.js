@@ -204,6 +204,16 @@ export class ClusterClient {
     return Object.fromEntries(kinds.map(kind => [kind, run(kind)]));
   }
 
+  /** One of the application's entities: {send(name, data), get(), follow(after, onEvent, {onRewound, signal})}. */
+  entity(kind, id) {
+    const address = { kind, entity: id };
+    return {
+      send: (name, data) => this.#run('entityCommand', '', { ...address, name, ...given({ data }) }),
+      get: () => this.#run('entityState', '', { ...address }),
+      follow: (after, onEvent, options) => this.#follow({ ...address, after }, onEvent, options),
+    };
+  }
+
   /** Ends the client; commands without an answer are rejected, their effect is unknown. */
   close() {
     const socket = this.#socket;
@@ -222,6 +232,30 @@ export class ClusterClient {
     });
     answer.catch(() => {}); // Whoever does not wait for the answer need not hear of it; unobserved it would end a process of Node.js.
     return answer;
+  }
+
+  #follow(fields, onEvent, { onRewound, signal } = {}) {
+    let stop;
+    const ended = new Promise((resolve, reject) => {
+      if (this.#ended) throw this.#ended;
+      if (typeof onEvent !== 'function') throw new TypeError('follow takes the seq to begin after, and then a function for the events.');
+      if (signal?.aborted) return resolve();
+      const stream = { fields, onEvent, onRewound, signal, reject };
+      stop = () => {
+        this.#feed(this.#socket, effects => this.#session.entities.unfollow(stream, effects));
+        resolve();
+      };
+      signal?.addEventListener('abort', stop);
+      this.#feed(this.#socket, effects => this.#session.entities.follow(stream, effects));
+    });
+    ended.catch(() => {}).then(() => signal?.removeEventListener('abort', stop)); // Observed, as in #run.
+    return ended;
+  }
+
+  #tellFollower({ stream, event, rewound, ended }) {
+    if (stream.signal?.aborted) return;
+    if (ended) stream.reject(new ClusterClientError(ended.code, ended.message));
+    else this.#raise(() => (event ? stream.onEvent(event) : stream.onRewound?.(rewound)));
   }
 
   #dial() {
@@ -329,6 +363,7 @@ export class ClusterClient {
       else if (effect.complete) effect.complete.resolve(effect.answer);
       else if (effect.reset) effect.reset.reject(new ClusterClientError('ClientReset', `Whether '${effect.reset.kind}' took effect is unknown: the session was lost.`));
       else if (effect.deliver) this.#raise(() => this.#listenerOf(effect.deliver.room).onItems(effect.deliver.items));
+      else if (effect.stream) this.#tellFollower(effect);
       else if (effect.skip) this.#raise(() => this.onSkipped(effect.skip.room, effect.skip.after));
       else if (effect.rewind) this.#raise(() => this.#listenerOf(effect.rewind.room).onRewound?.(effect.rewind.after));
       else if (effect.typing) this.#raise(() => this.onTyping(effect.typing.room, effect.typing.user));
@@ -389,6 +424,7 @@ export class ClusterClient {
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers.clear();
     for (const command of this.#session.end()) command.reject(this.#ended);
+    for (const stream of this.#session.entities.clear()) stream.reject(this.#ended);
     this.#connecting?.reject(this.#ended);
     for (const listener of this.#conferences.values()) queueMicrotask(() => listener.onClosed?.(code, message));
   }

@@ -7,7 +7,12 @@ import { addressOf, fieldOf, itemOf, roomOf } from './actor-cluster-rooms.js';
 const ORDERED = new Set([
   'create', 'join', 'leave', 'say', 'edit', 'delete', 'react', 'pinMessage', 'unpinMessage', 'do', 'schedule', 'setData', 'block', 'reschedule',
 ]);
-const ROOMLESS = new Set(['presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew', 'directory', 'blocked', 'mentions']);
+const ROOMLESS = new Set([
+  'presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew', 'directory', 'blocked', 'mentions',
+  'entityCommand', 'entityState', 'follow', 'unfollow',
+]);
+/** These end with their connection. */
+const TRANSIENT = new Set(['fill', 'renew', 'follow', 'unfollow']);
 const isOrdered = command => ORDERED.has(command.kind);
 const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (kind === 'search' && room === ''); // All of one's own are looked through.
 export const opensRoom = command => command.kind === 'create' || command.kind === 'join';
@@ -43,7 +48,7 @@ export class CommandWindow {
     this.connection++;
     this.lanes.clear();
     this.fills = [];
-    this.unanswered = this.unanswered.filter(c => c.kind !== 'fill' && c.kind !== 'renew');
+    this.unanswered = this.unanswered.filter(c => !TRANSIENT.has(c.kind));
   }
 
   /** Ends everything; returns the commands that will never be answered. */
@@ -54,7 +59,7 @@ export class CommandWindow {
 
   /** A new client id: what may have reached a server ends; reads and what never went out take new ids. */
   startAnew(effects) {
-    const isLost = command => command.sent && isOrdered(command);
+    const isLost = command => command.sent && (isOrdered(command) || command.kind === 'entityCommand');
     for (const command of this.unanswered) if (isLost(command)) effects.push({ reset: command });
     this.waiting = [...this.unanswered.filter(c => !isLost(c)), ...this.waiting];
     this.unanswered = [];
@@ -142,8 +147,11 @@ export class CommandWindow {
   }
 
   /** Asks for what follows in a room, before all that waits. */
-  fill(room, after) {
-    const command = { kind: 'fill', room, fields: { after, limit: FILL_LIMIT }, id: 0, sent: false, refusals: 0 };
+  fill(room, after) { return this.first('fill', room, { after, limit: FILL_LIMIT }); }
+
+  /** Queues one of the session's own commands before all that waits. */
+  first(kind, room, fields) {
+    const command = { kind, room, fields, id: 0, sent: false, refusals: 0 };
     this.fills.push(command);
     return command;
   }
@@ -225,6 +233,7 @@ export function answerOf({ kind }, frame) {
       ...(frame.data !== undefined && { data: frame.data }),
     };
     case 'state': return { seq: frame.head ?? 0, iceServers: frame.iceServers ?? [], ...frame.state };
+    case 'entityState': return { state: frame.data, seq };
     case 'guestLink': return { token: frame.token ?? '', until: frame.until ?? 0 };
     case 'publish':
     case 'subscribe': return { sdp: frame.sdp ?? null, new: frame.new === true, sections: frame.sections ?? [] };

@@ -3,6 +3,7 @@
 // client has the same two halves under the same names, and both are checked against docs/client-vectors/.
 
 import { CommandWindow, answerOf, expiryOf, opensRoom } from './actor-cluster-commands.js';
+import { EntityStreams } from './actor-cluster-entities.js';
 import { RoomStreams, roomOf } from './actor-cluster-rooms.js';
 
 export { addressOf, conferenceKey, directRoom, privateRoom } from './actor-cluster-rooms.js';
@@ -89,14 +90,15 @@ class HostList {
  * One client's side of the protocol. Every input takes `effects`, an array, and appends what is to be done, in order: {send},
  * {complete, answer}, {reset}, {deliver: {room, items}}, {skip: {room, after}}, {rewind: {room, after}},
  * {endRoom}, {typing: {room, user}}, {roomsChanged}, {people}, {tell},
- * {timer, afterMs}, {disconnect}, {giveUp}. A connection's life is nextHost, opened, received…, lost, with a tick each second; an attempt
- * that fails skips the middle.
+ * {stream, event}, {stream, rewound}, {stream, ended}, {timer, afterMs}, {disconnect}, {giveUp}.
+ * A connection's life is nextHost, opened, received…, lost, with a tick each second; an attempt that fails skips the middle.
  */
 export class ClientSession {
   constructor({ hosts, connectTimeoutMs = 2000, connectRoundsMax = 8, ...options }) {
     this.hosts = new HostList(hosts, connectTimeoutMs);
     this.commands = new CommandWindow(options);
     this.rooms = new RoomStreams(this.commands, options);
+    this.entities = new EntityStreams(this.commands);
     Object.assign(this, { connectRoundsMax, phase: 'down', token: null, fatalCode: '', welcomedNow: false, welcomedAt: 0 });
     Object.assign(this, { spreadMs: 0, wasWelcomed: false, clientId: '', node: '', user: '', failOvers: 0 });
     Object.assign(this, { expiresInMs: null, lastBye: null, usesEarlierToken: false });
@@ -180,6 +182,8 @@ export class ClientSession {
         if (frame.at) this.rooms.saw(roomOf(frame), [{ seq: frame.after, at: frame.at }]);
         break;
       case 'left': this.rooms.ended(roomOf(frame), frame.code, frame.message, effects); break;
+      case 'event': this.entities.event(frame, effects); break;
+      case 'unfollowed': this.entities.unfollowed(frame, effects); break;
       case 'typing': effects.push({ typing: { room: roomOf(frame), user: frame.user ?? '' } }); break;
       case 'rooms': effects.push({ roomsChanged: true }); break;
       case 'presence': effects.push({ people: (frame.people ?? []).map(personOf) }); break;
@@ -206,6 +210,7 @@ export class ClientSession {
       this.commands.startAnew(effects);
       this.rooms.startAnew();
     }
+    this.entities.resume();
     this.commands.open(frame.limits, effects);
   }
 
@@ -252,7 +257,8 @@ export class ClientSession {
     if (opensRoom(command) && frame.at) this.rooms.saw(command.room, [{ seq: frame.after, at: frame.at }]);
     if (command.kind === 'history') this.rooms.saw(command.room, frame.items ?? []);
     if (command.kind === 'fill') this.rooms.filled(command, frame, effects);
-    else effects.push({ complete: command, answer: answerOf(command, frame) });
+    else if (command.kind === 'follow') this.entities.opened(command, frame, effects);
+    else if (command.kind !== 'unfollow') effects.push({ complete: command, answer: answerOf(command, frame) });
   }
 
   refused(frame, effects) {
@@ -271,7 +277,8 @@ export class ClientSession {
       this.commands.settle(command); // A final refusal ends the wait of those behind it as well.
       if (opensRoom(command)) this.rooms.notOpened(command.room);
       if (command.kind === 'fill') this.rooms.notFilled(command, frame, effects);
-      else effects.push({ complete: command, answer: { code: frame.code, message: frame.message ?? '' } });
+      else if (command.kind === 'follow') this.entities.end(frame, effects);
+      else if (command.kind !== 'unfollow') effects.push({ complete: command, answer: { code: frame.code, message: frame.message ?? '' } });
     }
   }
 }
