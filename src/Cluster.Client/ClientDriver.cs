@@ -60,10 +60,7 @@ internal sealed class ClientDriver : IAsyncDisposable
     {
         lock (_gate)
         {
-            if (_ended is not null) throw new ClusterClientException(_ended.Code, _ended.Message, _ended.InnerException);
-            if (command.Body.Length + ClientFrames.HeadBytesMax > _session.FrameBytesMax)
-                throw new ArgumentException(
-                    $"The command '{command.Kind}' takes {command.Body.Length} bytes; the server accepts frames of {_session.FrameBytesMax}. Send less at a time.");
+            ExpectSendable(command.Kind, command.Body);
             if (!_session.HasPlace(_options.WaitingMax))
                 throw new ClusterClientException(ErrorCodes.TooManyWaiting, $"{_options.WaitingMax} commands wait for a connection; wait for answers first, or raise WaitingMax. Nothing was sent.");
             _session.Submit(command, _callerEffects);
@@ -72,10 +69,42 @@ internal sealed class ClientDriver : IAsyncDisposable
         }
     }
 
+    /// <inheritdoc cref="ExpectSendable" path="/exception" />
+    public void Follow(FollowedEntity stream)
+    {
+        lock (_gate)
+        {
+            ExpectSendable(CommandKind.Follow, stream.Body());
+            _session.Entities.Follow(stream, _callerEffects);
+            Queue(_callerEffects);
+            _callerEffects.Clear();
+        }
+    }
+
+    public void Unfollow(FollowedEntity stream)
+    {
+        lock (_gate)
+        {
+            _session.Entities.Unfollow(stream, _callerEffects);
+            Queue(_callerEffects);
+            _callerEffects.Clear();
+        }
+    }
+
     public ValueTask DisposeAsync()
     {
         lock (_gate) _disposing ??= Task.Run(StopAsync);
         return new ValueTask(_disposing);
+    }
+
+    /// <exception cref="ClusterClientException">The client has ended.</exception>
+    /// <exception cref="ArgumentException">The command is longer than a frame may be.</exception>
+    private void ExpectSendable(CommandKind kind, byte[] body)
+    {
+        if (_ended is not null) throw new ClusterClientException(_ended.Code, _ended.Message, _ended.InnerException);
+        if (body.Length + ClientFrames.HeadBytesMax > _session.FrameBytesMax)
+            throw new ArgumentException(
+                $"The command '{kind}' takes {body.Length} bytes; the server accepts frames of {_session.FrameBytesMax}. Send less at a time.");
     }
 
     private async Task StopAsync()
@@ -255,13 +284,23 @@ internal sealed class ClientDriver : IAsyncDisposable
                 case ClientEffect.EndRoom(var room):
                     _client.Raise(room);
                     break;
+                case ClientEffect.DeliverEvent(var stream, var happened):
+                    stream.Deliver(happened);
+                    break;
+                case ClientEffect.RewindEntity(var stream, var after):
+                    stream.Rewind(after);
+                    break;
+                case ClientEffect.EndEntity(var stream, var code, var message):
+                    stream.TrySetException(new CommandRefusedException(code, message));
+                    break;
                 case ClientEffect.Tell(var change):
                     _client.Raise(change);
                     if (change is ConnectionChange.Connected) _welcomed.TrySetResult();
                     break;
                 case ClientEffect.Reset(var command):
+                    var target = command.Room.Length > 0 ? $" to room '{command.Room}'" : "";
                     command.TrySetException(new ClientResetException(
-                        $"The server no longer knows this client's session; whether '{command.Kind}' {command.Id} to room '{command.Room}' took effect is unknown."));
+                        $"The server no longer knows this client's session; whether '{command.Kind}' {command.Id}{target} took effect is unknown."));
                     break;
                 case ClientEffect.Disconnect(var reason):
                     giveUp = reason;
@@ -322,11 +361,14 @@ internal sealed class ClientDriver : IAsyncDisposable
     private void Finish(ClusterClientException why)
     {
         IReadOnlyList<PendingCommand> left;
+        IReadOnlyList<FollowedEntity> streams;
         lock (_gate)
         {
             _ended ??= why;
             left = _session.End();
+            streams = _session.Entities.Clear();
         }
+        foreach (var stream in streams) stream.TrySetException(new ClusterClientException(why.Code, why.Message, why.InnerException));
         foreach (var command in left) command.TrySetException(new ClusterClientException(why.Code, why.Message, why.InnerException));
         if (_welcomed.TrySetException(why)) _ = _welcomed.Task.Exception; // Observed, should nobody be waiting.
     }

@@ -26,6 +26,12 @@ internal abstract record ClientEffect
 
     public sealed record EndRoom(RoomEnded Room) : ClientEffect;
 
+    public sealed record DeliverEvent(FollowedEntity Stream, EntityEvent Event) : ClientEffect;
+
+    public sealed record RewindEntity(FollowedEntity Stream, long After) : ClientEffect;
+
+    public sealed record EndEntity(FollowedEntity Stream, string Code, string Message) : ClientEffect;
+
     public sealed record Tell(ConnectionChange Change) : ClientEffect;
 
     /// <summary>Call <see cref="ClientSession.Due"/> after a while.</summary>

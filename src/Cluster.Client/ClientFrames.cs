@@ -41,6 +41,10 @@ internal static class ClientFrames
     {
         json.WriteString("cmd"u8, NameOf(kind));
         if (room.Length > 0) RoomAddress.Write(json, room);
+        WriteOptional(json, "kind"u8, fields.Kind);
+        WriteOptional(json, "entity"u8, fields.Entity);
+        WriteNumber(json, "stream"u8, fields.Stream);
+        WriteNumber(json, "at"u8, fields.At);
         WriteNumber(json, "seq"u8, fields.Seq);
         WriteOptional(json, "act"u8, fields.Act);
         WriteOptional(json, "whom"u8, fields.Whom);
@@ -182,6 +186,10 @@ internal static class ClientFrames
         CommandKind.Directory => "directory"u8,
         CommandKind.GuestLink => "guestLink"u8,
         CommandKind.Reschedule => "reschedule"u8,
+        CommandKind.EntityCommand => "entityCommand"u8,
+        CommandKind.EntityState => "entityState"u8,
+        CommandKind.Follow => "follow"u8,
+        CommandKind.Unfollow => "unfollow"u8,
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, null),
     };
 

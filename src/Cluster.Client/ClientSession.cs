@@ -40,8 +40,11 @@ internal sealed class ClientSession
         _hosts = new HostList(options.Hosts, options.ConnectTimeout);
         _commands = new CommandWindow(options.UnansweredMax);
         _rooms = new RoomStreams(_commands, options.HeldItemsMax);
+        Entities = new EntityStreams(_commands);
         (_connectRoundsMax, _newestMax) = (options.ConnectRoundsMax, options.NewestMax);
     }
+
+    public EntityStreams Entities { get; }
 
     /// <summary>Empty before the first welcome.</summary>
     public string ClientId { get; private set; } = "";
@@ -175,6 +178,8 @@ internal sealed class ClientSession
             case "items": _rooms.Items(_frame.Room, _frame.TakeItems(), effects); break;
             case "skip" or "rewind": Moved(effects); break;
             case "left": _rooms.Ended(_frame.Room, _frame.Code, _frame.Message, effects); break;
+            case "event": Entities.Event(_frame, effects); break;
+            case "unfollowed": Entities.Ended(_frame, effects); break;
             case "typing": effects.Add(new ClientEffect.Typing(new RoomTyping(_frame.Room, _frame.User))); break;
             case "rooms": effects.Add(new ClientEffect.RoomsChanged()); break;
             case "presence": effects.Add(new ClientEffect.People(_frame.TakeStatuses())); break;
@@ -205,6 +210,7 @@ internal sealed class ClientSession
             _commands.StartAnew(effects);
             _rooms.StartAnew();
         }
+        Entities.Resume();
         _commands.Open(_frame.UnansweredLimit, effects);
     }
 
@@ -283,6 +289,12 @@ internal sealed class ClientSession
             return;
         }
 
+        if (command.Kind == CommandKind.Follow)
+        {
+            Entities.Opened(_frame, effects);
+            return;
+        }
+
         var found = _frame.FoundBy(command.Kind);
         if (found is HistoryPage page) _rooms.Saw(command.Room, page);
         effects.Add(new ClientEffect.Complete(command, new Answer(null, null, _frame.Seq, found)));
@@ -317,6 +329,7 @@ internal sealed class ClientSession
             _commands.Settle(command);
             if (command.OpensRoom) _rooms.NotOpened(command.Room);
             if (command.Kind == CommandKind.Fill) _rooms.NotFilled(command, _frame.Code, _frame.Message, effects);
+            else if (command.Kind == CommandKind.Follow) Entities.Ended(_frame, effects);
             else effects.Add(new ClientEffect.Complete(command, new Answer(_frame.Code, _frame.Message)));
         }
     }

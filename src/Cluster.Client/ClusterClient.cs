@@ -107,6 +107,16 @@ public sealed partial class ClusterClient : IAsyncDisposable
         return _conferences.GetOrAdd(name, static (key, client) => new ClientConference(client, key), this);
     }
 
+    /// <summary>One of the application's entities. This sends nothing.</summary>
+    /// <param name="kind">As the server gave it to <c>WithEntities</c>.</param>
+    /// <param name="id">1 to 128 characters, no control characters; compared exactly.</param>
+    public ClientEntity Entity(string kind, string id)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(kind);
+        ArgumentException.ThrowIfNullOrEmpty(id);
+        return new ClientEntity(this, _driver, kind, id);
+    }
+
     /// <summary>
     /// Ends the client within about a second. Commands without an answer end with <see cref="ErrorCodes.Disposed"/>; their effect is
     /// unknown. The user stays a member of the rooms. A second call waits for the first.

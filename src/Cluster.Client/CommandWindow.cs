@@ -21,6 +21,8 @@ internal sealed class CommandWindow(int unansweredMax)
 
     public int UnansweredCount => _unanswered.Count;
 
+    public bool IsOpen => _isOpen;
+
     /// <summary>Grows with each connection; timers of former ones are ignored.</summary>
     public int Connection { get; private set; }
 
@@ -45,7 +47,7 @@ internal sealed class CommandWindow(int unansweredMax)
         Connection++;
         _lanes.Clear();
         _fills.Clear();
-        _unanswered.RemoveAll(c => c.Kind is CommandKind.Fill or CommandKind.Renew);
+        _unanswered.RemoveAll(c => c.Kind is CommandKind.Fill or CommandKind.Renew or CommandKind.Follow or CommandKind.Unfollow);
     }
 
     /// <summary>Ends everything; returns the commands that will never be answered.</summary>
@@ -61,7 +63,7 @@ internal sealed class CommandWindow(int unansweredMax)
     /// <summary>A new client id: what may have reached a server ends; reads and what never went out take new ids.</summary>
     public void StartAnew(List<ClientEffect> effects)
     {
-        var lost = _unanswered.Where(c => c.Sent && c.IsOrdered).ToList();
+        var lost = _unanswered.Where(c => c.Sent && (c.IsOrdered || c.Kind == CommandKind.EntityCommand)).ToList();
         effects.AddRange(lost.Select(c => new ClientEffect.Reset(c)));
         _waiting = new Queue<PendingCommand>(_unanswered.Except(lost).Concat(_waiting));
         _unanswered.Clear();
@@ -85,11 +87,15 @@ internal sealed class CommandWindow(int unansweredMax)
     }
 
     /// <summary>Asks for what follows in a room, before all that waits.</summary>
-    public PendingCommand Fill(string room, long after)
+    public PendingCommand Fill(string room, long after) =>
+        First(CommandKind.Fill, room, ClientFrames.Body(CommandKind.Fill, room, new() { After = after, Limit = FillLimit }));
+
+    /// <summary>Queues one of the session's own commands before all that waits.</summary>
+    public PendingCommand First(CommandKind kind, string room, byte[] body)
     {
-        var fill = new PendingCommand(CommandKind.Fill, room, ClientFrames.Body(CommandKind.Fill, room, new() { After = after, Limit = FillLimit }));
-        _fills.Enqueue(fill);
-        return fill;
+        var command = new PendingCommand(kind, room, body);
+        _fills.Enqueue(command);
+        return command;
     }
 
     /// <summary>The node lives: it has sent something.</summary>

@@ -178,4 +178,16 @@ public static class ErrorCodes
 
     /// <summary>A host has revoked the guest link by which the client has come.</summary>
     public const string LinkRevoked = "LinkRevoked";
+
+    /// <summary>An entity's rules rejected the command. The exception's message is their reason.</summary>
+    public const string Rejected = "Rejected";
+
+    /// <summary>The kind of entity has no command of that name.</summary>
+    public const string UnknownCommand = "UnknownCommand";
+
+    /// <summary>The data does not fit the entity's command.</summary>
+    public const string BadData = "BadData";
+
+    /// <summary>The connection follows 100 entities already.</summary>
+    public const string TooManyEntities = "TooManyEntities";
 }

@@ -39,6 +39,14 @@ internal enum CommandKind
     Blocked,
     GuestLink,
     Mentions,
+    EntityState,
+
+    /// <summary>It takes effect once, but has no order.</summary>
+    EntityCommand,
+
+    // The session's own, which end with the connection.
+    Follow,
+    Unfollow,
 
     /// <summary>The session's own history question, which fills a gap. It ends with the connection: the next hello asks the same.</summary>
     Fill,

@@ -10,6 +10,9 @@ internal sealed class ServerFrame
 {
     private const long ExpiryMaxMs = 100 * 365 * 86_400_000L; // A longer time would overflow a TimeSpan.
 
+    /// <summary>An entity's state may be as deep as the application's serializer allows.</summary>
+    private static readonly JsonReaderOptions s_reading = new() { MaxDepth = 1_024 };
+
     private List<RoomItem> _items = [];
     private HashSet<string>? _online;
     private List<RoomMember>? _people;
@@ -26,6 +29,7 @@ internal sealed class ServerFrame
     private string _title = "";
     private string _topic = "";
     private string _type = "";
+    private string _name = "";
     private JsonElement? _data;
 
     public string Op { get; private set; } = "";
@@ -86,8 +90,11 @@ internal sealed class ServerFrame
         CommandKind.GuestLink => Token,
         CommandKind.Renew => ExpiresIn,
         CommandKind.State => (_state ?? new ConferenceState()) with { Seq = Head },
+        CommandKind.EntityState => new EntityState(_data ?? default, Seq),
         _ => null,
     };
+
+    public EntityEvent ToEntityEvent() => new(Seq, RoomItemReader.TimeOf(AtUnixMs), User.Length > 0 ? User : null, _name, _data ?? default);
 
     /// <summary>How people are; the next frame gets a list of its own.</summary>
     public IReadOnlyList<PersonStatus> TakeStatuses()
@@ -109,7 +116,7 @@ internal sealed class ServerFrame
     public void Read(ReadOnlySpan<byte> utf8)
     {
         Clear();
-        var json = new Utf8JsonReader(utf8);
+        var json = new Utf8JsonReader(utf8, s_reading);
         try
         {
             if (!json.Read() || json.TokenType != JsonTokenType.StartObject) throw new JsonException("A frame is no JSON object.");
@@ -128,7 +135,7 @@ internal sealed class ServerFrame
         After = null;
         AtUnixMs = 0;
         ExpiresIn = null;
-        _title = _topic = _type = "";
+        _title = _topic = _type = _name = "";
         _data = null;
         _unknown = null;
         _profiles = null;
@@ -188,6 +195,7 @@ internal sealed class ServerFrame
         else if (Is(ref json, "title"u8)) _title = json.GetString() ?? "";
         else if (Is(ref json, "topic"u8)) _topic = json.GetString() ?? "";
         else if (Is(ref json, "type"u8)) _type = json.GetString() ?? "";
+        else if (Is(ref json, "name"u8)) _name = StringPool.Get(ref json);
         else if (Is(ref json, "data"u8)) _data = JsonElement.ParseValue(ref json);
         else json.Skip();
     }

@@ -24,7 +24,7 @@ internal sealed class RealNode : IAsyncDisposable
 
     public static async Task<RealNode> StartAsync(
         TempFolder folder, string name = "node1", Uri? url = null, Action<IServiceCollection>? after = null, TimeProvider? clock = null,
-        Action<WebApplication>? map = null)
+        Action<WebApplication>? map = null, Func<AkkaConfigurationBuilder, AkkaConfigurationBuilder>? kinds = null, Action<ClusterOptions>? configure = null)
     {
         var builder = WebApplication.CreateSlimBuilder();
         var (clients, store) = (url?.GetLeftPart(UriPartial.Authority) ?? $"http://127.0.0.1:{TestPorts.Next()}", folder.At("cluster.db"));
@@ -32,14 +32,16 @@ internal sealed class RealNode : IAsyncDisposable
         builder.Logging.ClearProviders();
         builder.Services.AddAuthentication("query").AddScheme<AuthenticationSchemeOptions, QuerySignIn>("query", null);
         builder.Services.AddClusterGateway();
-        builder.Services.AddAkka("collab", akka => akka
+        kinds ??= akka => akka;
+        builder.Services.AddAkka("collab", akka => kinds(akka
             .WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
             {
                 (options.Secret, options.Data, options.Store.Sqlite) = ("only for tests", folder.At(name), store);
                 (options.Node.Name, options.Node.Clients) = (name, clients);
                 options.Node.Clock = clock ?? TimeProvider.System;
+                configure?.Invoke(options);
             })
-            .WithPresence().WithChatRooms().WithConferences()
+            .WithPresence().WithChatRooms().WithConferences())
             .WithActors((system, registry) => registry.Register<RealNode>(system.DeadLetters)));
         after?.Invoke(builder.Services);
         var app = builder.Build();
