@@ -30,7 +30,7 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
     /// <summary>The smaller size of <c>backplane-groups</c>.</summary>
     public int Connections { get; init; } = 100_000;
 
-    /// <summary>The size of the history in <c>rooms</c>, <c>search</c> and <c>erasure</c>; null for their own.</summary>
+    /// <summary>The size of the history in <c>rooms</c>, <c>journal</c>, <c>search</c> and <c>erasure</c>; null for their own.</summary>
     public int? Messages { get; init; }
 
     /// <summary>For the nodes of the rows <c>persist-*</c>, <c>chat*</c> and <c>overload</c>.</summary>
