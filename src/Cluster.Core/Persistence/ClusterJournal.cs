@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Persistence;
-using Akka.Persistence.Journal;
 using Akka.Persistence.Sql.Journal;
 
 namespace ActorCluster.Persistence;
@@ -29,7 +27,8 @@ internal sealed class ClusterJournal : SqlWriteJournal
     }
 
     /// <summary>Waits for the actor's write in flight, which its next incarnation must see.</summary>
-    public override Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
+    public override Task<long> ReadHighestSequenceNrAsync(
+        string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
     {
         return _writing.TryGetValue(persistenceId, out var writing) ? ReadAfterAsync(writing) : ReadAsync();
 
@@ -44,7 +43,8 @@ internal sealed class ClusterJournal : SqlWriteJournal
 
     /// <exception cref="InvalidDataException">An event cannot be deserialized. The serializer's error is inside.</exception>
     public override async Task ReplayMessagesAsync(
-        IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max, Action<IPersistentRepresentation> recoveryCallback)
+        IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max,
+        Action<IPersistentRepresentation> recoveryCallback)
     {
         var after = Math.Max(fromSequenceNr, 1) - 1;
         while (after < toSequenceNr && max > 0)
@@ -63,7 +63,8 @@ internal sealed class ClusterJournal : SqlWriteJournal
     }
 
     /// <returns>Null if all were written. Else, for each write, why it cannot be serialized, or null; the others were written.</returns>
-    protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
+    protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(
+        IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
     {
         var batch = new WriteBatch(_system);
         foreach (var write in messages) batch.Add(write);

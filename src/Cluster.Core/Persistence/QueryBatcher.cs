@@ -44,7 +44,9 @@ internal sealed class QueryBatcher<T>(Func<IReadOnlyList<QueryKey>, Task<T[]>> q
 
     /// <summary>Whether one key or its rows can be the cause, as with damaged pages or an id that cannot be encoded.</summary>
     private static bool MayBeOfOneKey(Exception cause) =>
-        StoreErrors.Permanent(cause) is not null || cause is DbException { SqlState: ['2', '2', ..] } || !StoreErrors.IsOfTheStore(cause);
+        StoreErrors.Permanent(cause) is not null
+        || cause is DbException { SqlState: ['2', '2', ..] }
+        || !StoreErrors.IsOfTheStore(cause);
 
     /// <summary>The callers continue on another thread, so that the next query does not wait for their deserializers.</summary>
     private static void Complete(List<Lookup> batch, Action<Lookup, int> complete) => ThreadPool.UnsafeQueueUserWorkItem(

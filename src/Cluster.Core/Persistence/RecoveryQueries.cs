@@ -29,7 +29,8 @@ internal sealed class RecoveryQueries
         _snapshots.ReadAsync(new QueryKey(id, seqMax, createdMax.Ticks), cancel);
 
     /// <summary>The highest sequence number, also of a deleted event; 0 if there is none above <paramref name="after"/>.</summary>
-    public Task<long> HighestAsync(string id, long after, CancellationToken cancel) => _highest.ReadAsync(new QueryKey(id, after), cancel);
+    public Task<long> HighestAsync(string id, long after, CancellationToken cancel) =>
+        _highest.ReadAsync(new QueryKey(id, after), cancel);
 
     /// <summary>
     /// A page of events in order, deleted ones included; null if there is none from <paramref name="from"/> on. It begins
@@ -81,7 +82,8 @@ internal sealed class RecoveryQueries
     private static async Task<long[]> NumbersAsync(DbDataReader reader, int keys)
     {
         var numbers = new long[keys];
-        while (await reader.ReadAsync().ConfigureAwait(false)) numbers[reader.GetInt64(0)] = reader.IsDBNull(1) ? 0 : reader.GetInt64(1);
+        while (await reader.ReadAsync().ConfigureAwait(false))
+            numbers[reader.GetInt64(0)] = reader.IsDBNull(1) ? 0 : reader.GetInt64(1);
         return numbers;
     }
 

@@ -24,6 +24,7 @@ internal static class StoredBytes
     {
         if (row.Serializer is { } id) return system.Serialization.Deserialize(row.Bytes, id, row.Manifest);
         var type = Type.GetType(row.Manifest, throwOnError: true);
-        return system.Serialization.Deserialize(row.Bytes, system.Serialization.FindSerializerForType(type, defaultSerializer).Identifier, type);
+        var serializer = system.Serialization.FindSerializerForType(type, defaultSerializer);
+        return system.Serialization.Deserialize(row.Bytes, serializer.Identifier, type);
     }
 }
