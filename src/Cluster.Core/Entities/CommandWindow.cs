@@ -122,6 +122,19 @@ internal sealed class CommandWindow
     /// <summary>Forgets the fingerprint of an event's command, from which a deleted text could be guessed.</summary>
     public void Unmark(long seq) => (_withoutFingerprint ??= []).Add(seq);
 
+    /// <summary>Drops the commands up to an event, but for each client's last, so that busy clients do not displace idle ones.</summary>
+    public void TrimUpTo(long seq)
+    {
+        foreach (var client in _byUse)
+        {
+            var commands = client.Commands;
+            var old = 0;
+            while (old < commands.Count - 1 && commands[old].Seq <= seq) client.LowWater = commands[old++].Sequence;
+            commands.RemoveRange(0, old);
+            Count -= old;
+        }
+    }
+
     /// <summary>Drops clients that were silent for longer than the retention.</summary>
     public void Expire(long nowUnixMs)
     {

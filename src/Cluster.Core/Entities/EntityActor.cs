@@ -1,3 +1,4 @@
+using System.Runtime.Serialization;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Akka.Actor;
@@ -14,7 +15,8 @@ namespace ActorCluster.Entities;
 /// </remarks>
 internal abstract class EntityActor : PersistentActor
 {
-    private const int PendingMax = 16_384;
+    /// <summary>Bounds its unanswered requests, and the messages that wait for its recovery.</summary>
+    public const int PendingMax = 16_384;
 
     private readonly EntitySetup _setup;
     private readonly IEntityMemory _memory;
@@ -145,7 +147,7 @@ internal abstract class EntityActor : PersistentActor
     protected sealed override void OnRecoveryFailure(Exception reason, object? message = null)
     {
         var cause = reason is AggregateException { InnerException: { } inner } ? inner : reason;
-        var isUnreadable = message is not null || cause is InvalidDataException;
+        var isUnreadable = message is not null || cause is InvalidDataException or SerializationException;
         Passivate(isUnreadable ? Faulted($"cannot be read: {cause.Message}") : EntityFailure.OfStore(cause));
         RejectStashed(_rejection!);
     }

@@ -133,8 +133,11 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
     private void Failed(PendingCall call, EntityFailure failure, long nowMs)
     {
         var isFirst = call.LastFailure is null;
-        call.LastFailure = failure;
         call.Rejected();
+
+        // Busy says that the command had no effect, which does not hold while an earlier copy may be waiting for its commit.
+        if (failure.Kind == HostFailure.Busy && call is { Message: EntityCall, Unanswered: > 0 }) return;
+        call.LastFailure = failure;
         if (failure.Kind == HostFailure.StoreUnavailable) health.Suspect(); // Another node's database is this node's too.
         switch (failure.Kind)
         {

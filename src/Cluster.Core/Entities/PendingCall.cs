@@ -33,6 +33,9 @@ internal abstract class PendingCall(long number, string target, object message)
     /// <summary>A timestamp of <see cref="Stopwatch" />.</summary>
     public long Began { get; } = Stopwatch.GetTimestamp();
 
+    /// <summary>How many of its copies have got no answer. Any of them may still take effect.</summary>
+    public int Unanswered { get; private set; }
+
     /// <summary>When it was last sent.</summary>
     public long SentAtMs { get; private set; }
 
@@ -52,12 +55,18 @@ internal abstract class PendingCall(long number, string target, object message)
     /// <param name="pauseMs">How long answers may take under the present load. An earlier retry would only add to it.</param>
     public void Sent(long nowMs, int pauseMs = 0)
     {
-        (SentAtMs, AgainAtMs) = (nowMs, nowMs + Math.Max(_pauseMs, pauseMs));
+        Unanswered++;
+        SentAtMs = nowMs;
+        AgainAtMs = nowMs + Math.Max(_pauseMs, pauseMs);
         _pauseMs = Math.Min(_pauseMs * 3 / 2, PauseLastMs);
     }
 
     /// <summary>It was answered with a failure, so the load is not what it waits for.</summary>
-    public void Rejected() => AgainAtMs = Math.Min(AgainAtMs, SentAtMs + _pauseMs);
+    public void Rejected()
+    {
+        Unanswered--;
+        AgainAtMs = Math.Min(AgainAtMs, SentAtMs + _pauseMs);
+    }
 
     public abstract void Answer(object answer);
 

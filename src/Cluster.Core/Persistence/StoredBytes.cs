@@ -16,15 +16,29 @@ internal static class StoredBytes
         return (serializer.Identifier, Serialization.ManifestFor(serializer, value), bytes);
     }
 
-    /// <summary>Throws whatever the serializer throws.</summary>
+    /// <summary>Throws whatever an application's serializer throws.</summary>
     /// <param name="row">An event or a snapshot.</param>
     /// <param name="system">Has the serializers.</param>
     /// <param name="defaultSerializer">The plugin's setting <c>serializer</c>, for a row that names none.</param>
     public static object Read(in PersistedRow row, ExtendedActorSystem system, string? defaultSerializer)
     {
+        if (row.Serializer == WireSerializer.Number) return ReadOurs(row, system);
         if (row.Serializer is { } id) return system.Serialization.Deserialize(row.Bytes, id, row.Manifest);
         var type = Type.GetType(row.Manifest, throwOnError: true);
         var serializer = system.Serialization.FindSerializerForType(type, defaultSerializer);
         return system.Serialization.Deserialize(row.Bytes, serializer.Identifier, type);
+    }
+
+    /// <summary>An exception would stop the entity, which would then recover and fail again for each call.</summary>
+    private static object ReadOurs(in PersistedRow row, ExtendedActorSystem system)
+    {
+        try
+        {
+            return system.Serialization.Deserialize(row.Bytes, WireSerializer.Number, row.Manifest);
+        }
+        catch (Exception cause)
+        {
+            return new UnknownWire(row.Manifest) { Fault = cause.Message };
+        }
     }
 }

@@ -40,6 +40,17 @@ public sealed class EntityCallsTests : TestKit
     }
 
     [Fact]
+    public async Task A_call_is_not_reported_as_undone_while_an_earlier_copy_may_take_effect()
+    {
+        _host.Start(Sys, Region(), null);
+        var reply = SayAsync();
+        var first = await ExpectMsgAsync<RoomCall>();
+        Answer(Failed(await ExpectMsgAsync<RoomCall>(), HostFailure.Busy));
+        Answer(new EntityAnswer(first.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Assert.Equal(5, (await reply).Seq);
+    }
+
+    [Fact]
     public async Task A_room_that_moves_is_asked_again_at_once()
     {
         _host.Start(Sys, Region(), null);
@@ -54,6 +65,7 @@ public sealed class EntityCallsTests : TestKit
     [Theory]
     [InlineData(HostFailure.StoreUnavailable, HostFailure.StoreUnavailable)]
     [InlineData(null, HostFailure.Timeout)]
+    [InlineData(HostFailure.Busy, HostFailure.Busy)]
     [InlineData(HostFailure.TooOld, HostFailure.TooOld)]
     [InlineData(HostFailure.Faulted, HostFailure.Faulted)]
     [InlineData(HostFailure.OutOfOrder, HostFailure.OutOfOrder)]
@@ -142,9 +154,11 @@ public sealed class EntityCallsTests : TestKit
 
     private static EntityAnswer Failed(RoomCall call, HostFailure kind) => new(call.Number, null, new EntityFailure(kind, "so"));
 
-    private Task<RoomReply> SayAsync(long after = IRoomHost.Unordered) => _host.ExecuteAsync("raku", new SayCommand("ann", "hi"), Id, after);
+    private Task<RoomReply> SayAsync(long after = IRoomHost.Unordered) =>
+        _host.ExecuteAsync("raku", new SayCommand("ann", "hi"), Id, after);
 
-    private void Answer(EntityAnswer answer) => Sys.ActorSelection("/user/" + PresenceRegion.Holder).Tell(new EntityAnswers([answer]), TestActor);
+    private void Answer(EntityAnswer answer) =>
+        Sys.ActorSelection("/user/" + PresenceRegion.Holder).Tell(new EntityAnswers([answer]), TestActor);
 
     private IActorRef Region() => Sys.ActorOf(Props.Create<OneByOne>(TestActor));
 

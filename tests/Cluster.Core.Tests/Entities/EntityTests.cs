@@ -76,7 +76,7 @@ public sealed class EntityTests(ITestOutputHelper output)
     [Fact]
     public async Task A_fault_of_one_call_or_entity_is_named_and_leaves_the_others_and_the_rooms_alone()
     {
-        await using var net = NewNet();
+        await using var net = new TestNet(output) { With = akka => akka.WithEntities("wallet", new Wallets()) };
         var node = (await net.StartInOrderAsync("ann"))[0];
         var wallets = node.Get<IWallets>();
         var store = new TestStore(node.Node.Store);
@@ -102,16 +102,46 @@ public sealed class EntityTests(ITestOutputHelper output)
 
         // A timer whose rule fails is put off, and its entity still takes commands.
         await wallets.SendAsync("stuck", new Misbehave("throw"));
-        await wallets.SendAsync("stuck", new Limit(_clock.GetUtcNow().AddHours(-1)));
+        await wallets.SendAsync("stuck", new Limit(DateTimeOffset.UtcNow.AddHours(-1)));
         await TestCluster.UntilAsync(
-            "it is put off", () => (long)store.Execute("SELECT due FROM ac_entity_timer")! > _clock.GetUtcNow().ToUnixTimeMilliseconds());
+            "it is put off", () => (long)store.Execute("SELECT due FROM ac_entity_timer")! > DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         Assert.Null((await wallets.SendAsync("stuck", new Limit(null))).Rejection);
 
         await node.Rooms.JoinAsync("good", "eve");
         await node.Rooms.SayAsync("good", "eve", "a needle");
         Assert.Single(await node.Rooms.RoomsOfAsync("eve"));
-        await node.Get<IUserData>().EraseAsync("eve");
+        await node.Get<IUserData>().EraseAsync("eve").WaitAsync(TestCluster.Patience);
         Assert.Equal(new EntityView<Wallet>(new Wallet(5), 1), await wallets.GetAsync("good"));
+    }
+
+    [Fact]
+    public async Task An_entity_with_new_rules_or_a_damaged_snapshot_replays_all_its_events_and_gets_its_timer()
+    {
+        var version = 1;
+        await using var net = new TestNet(output) { With = akka => akka.WithEntities("wallet", new Wallets { StateVersion = version }) };
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        var store = new TestStore(node.Node.Store);
+        string[] ids = ["outdated", "damaged"];
+        foreach (var id in ids)
+        {
+            await AnswerAsync(() => node.Get<IWallets>().GetAsync(id));
+            await Task.WhenAll(Enumerable.Range(0, 100).Select(_ => node.Get<IWallets>().SendAsync(id, new Pay(3))));
+        }
+
+        await node.Get<IWallets>().SendAsync("timed", new Limit(DateTimeOffset.UtcNow.AddDays(1)));
+        await TestCluster.UntilAsync(
+            "both have a snapshot", () => (long)store.Execute("SELECT count(*) FROM ac_snapshot WHERE persistence_id LIKE 'entity/%'")! == 2);
+        await node.StopAsync();
+        store.Execute("UPDATE ac_snapshot SET snapshot = x'ffffff' WHERE persistence_id = 'entity/wallet/damaged'");
+        store.Execute("DELETE FROM ac_entity_timer"); // As if the former rules had no timer.
+        version = 2;
+
+        await (node = net.Start("ann")).ServesWithAsync();
+
+        foreach (var id in ids)
+            Assert.Equal(new EntityView<Wallet>(new Wallet(300), 100), await AnswerAsync(() => node.Get<IWallets>().GetAsync(id)));
+        await AnswerAsync(() => node.Get<IWallets>().GetAsync("timed"));
+        await TestCluster.UntilAsync("the timer has a row", () => store.Execute("SELECT 1 FROM ac_entity_timer") is not null);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 using ActorCluster.Entities;
 
 namespace ActorCluster.Tests.Entities;
@@ -54,6 +55,29 @@ public sealed class JsonMemoryTests
             Assert.Contains("used for another command", ofAnotherUser.Result.Error, StringComparison.Ordinal);
             Assert.Equal(new Wallet(6, Note: "two events"), StateOf(memory));
         }
+    }
+
+    [Fact]
+    public void A_key_is_not_displaced_by_the_old_commands_of_busy_clients()
+    {
+        var keyed = Call(new Pay(1)) with { Id = new CommandId(new ClientId(UInt128.MaxValue), 1) };
+        var pay = Call(new Pay(1));
+        for (var i = 0; i < 90_000; i++)
+        {
+            if (i == 70_000) _memory.Take(keyed, Now + i);
+            _memory.Take(pay with { Number = ++_number, Id = new CommandId(new ClientId((UInt128)(i % 300) + 1), (i / 300) + 1) }, Now + i);
+        }
+
+        Assert.Equal(new JsonResult(70_001), _memory.Take(keyed with { Number = ++_number }, Now + 90_000).Result);
+    }
+
+    [Fact]
+    public void A_tuple_keeps_its_values()
+    {
+        var json = new JsonSerializerOptions(new EntityOptions().Json) { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
+        var codec = new JsonCodec<Moved>(json, "event");
+
+        Assert.Equal(new Moved((3, 4)), codec.Write(new Moved((3, 4))).ReadBack);
     }
 
     [Fact]
@@ -167,4 +191,6 @@ public sealed class JsonMemoryTests
         foreach (var stored in _journal) memory.Replay(Stored(stored), memory.Head + 1);
         return memory;
     }
+
+    private sealed record Moved((int X, int Y) To);
 }

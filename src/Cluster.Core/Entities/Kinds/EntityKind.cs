@@ -45,7 +45,9 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 {
     private readonly JsonSerializerOptions _json;
 
-    /// <exception cref="InvalidOperationException">The commands or events have no stable names.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The commands or events have no stable names, or the initial state has a timer.
+    /// </exception>
     /// <exception cref="InvalidDataException">The initial state cannot be serialized.</exception>
     public EntityKind(string name, IEntityRules<TState, TCommand, TEvent> rules, JsonSerializerOptions json)
         : base(name)
@@ -56,7 +58,9 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         Rules = rules;
         Commands = new JsonCodec<TCommand>(_json, "command");
         Events = new JsonCodec<TEvent>(_json, "event");
-        InitialJson = WriteState(rules.Initial);
+        InitialJson = WriteState(rules.Initial).Json;
+        if (rules.TimerOf(rules.Initial) is not null)
+            throw new InvalidOperationException("The initial state cannot have a timer, since every id has that state. Let an event set it.");
         var shape = Encoding.UTF8.GetBytes(_json.GetJsonSchemaAsNode(typeof(TState)).ToJsonString());
         StateVersion = $"{rules.StateVersion}:{Convert.ToHexStringLower(SHA256.HashData(shape), 0, 8)}";
     }
@@ -77,7 +81,11 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     public override IClientKind ForClients() => new ClientKind<TState, TCommand, TEvent>(this, _json);
 
     /// <inheritdoc cref="JsonRoundTrip.Of" path="/exception" />
-    public byte[] WriteState(TState state) => JsonRoundTrip.Of(state, typeof(TState), _json, EntityLimits.StateBytes, "state").Json;
+    public (byte[] Json, TState ReadBack) WriteState(TState state)
+    {
+        var (json, readBack) = JsonRoundTrip.Of(state, typeof(TState), _json, EntityLimits.StateBytes, "state");
+        return (json, (TState)readBack);
+    }
 
     /// <inheritdoc cref="JsonRoundTrip.Read" path="/exception" />
     public TState ReadState(byte[] json) => (TState)JsonRoundTrip.Read(json, typeof(TState), _json, "state");

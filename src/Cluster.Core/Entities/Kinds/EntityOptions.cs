@@ -11,6 +11,6 @@ public sealed class EntityOptions
     /// </summary>
     public string? Role { get; set; }
 
-    /// <summary>For states, commands and events. By default properties are in camel case, and types are found by reflection.</summary>
-    public JsonSerializerOptions Json { get; set; } = new(JsonSerializerDefaults.Web);
+    /// <summary>For states, commands and events. By default it has public properties and fields, in camel case.</summary>
+    public JsonSerializerOptions Json { get; set; } = new(JsonSerializerDefaults.Web) { IncludeFields = true };
 }

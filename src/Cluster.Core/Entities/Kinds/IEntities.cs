@@ -17,7 +17,7 @@ public interface IEntities<TState, TCommand, TEvent>
     /// <param name="command">What is asked.</param>
     /// <param name="user">For <see cref="CommandContext.User"/>; it is stored with the events.</param>
     /// <param name="once">
-    /// An idempotency key. For a day, and among the entity's last 65,536 commands, a call with the same key returns the first reply that
+    /// An idempotency key. For a day, and among the entity's last 60,000 events, a call with the same key returns the first reply that
     /// had events, and has no effect.
     /// </param>
     /// <param name="cancel">Stops the wait; the command may still take effect.</param>

@@ -1,3 +1,4 @@
+using ActorCluster.Persistence;
 using Akka.Actor;
 using Akka.Event;
 
@@ -7,8 +8,8 @@ namespace ActorCluster.Entities;
 internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup, IJsonMemory memory, TimerTable timers)
     : EntityActor(key, EntityKind.PersistenceIdOf(key), setup, memory)
 {
-    /// <summary>A timer may set one that is due already. The rest of such a chain waits for the next message.</summary>
-    private const int TimersPerTurn = 16;
+    /// <summary>A timer may set one that is due already, as a repeating one does after an outage.</summary>
+    private const int TimersPerTurn = 1_000;
 
     private const long Unknown = -1;
 
@@ -20,31 +21,46 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
 
     protected override string Description => $"Entity {EntityKind.Describe(Key)}";
 
-    /// <summary>New rules may give a stored state a timer that has no row yet.</summary>
-    protected override void OnRecovered() => _rowDue = _memory.TimerDue == 0 ? 0 : Unknown;
+    /// <summary>
+    /// New rules may give a stored state a timer that has no row yet. If this write fails, the next event makes up for it.
+    /// </summary>
+    protected override void OnRecovered()
+    {
+        if (_memory.TimerDue == 0) return;
+        _rowDue = Unknown;
+        var repair = timers.Ensure(PersistenceId, kind, _memory.Head, _memory.TimerDue);
+        _ = JournalStore.Of(Context.System).WriteAsync(new StatementWork(repair, CancellationToken.None));
+    }
 
     protected override void Serve(object message, IActorRef sender)
     {
-        switch (message)
+        if (message is not EntityRequest request)
         {
-            case JsonCall call when Admit(call, sender):
-                Take(call, sender, NowUnixMs);
-                break;
-            case JsonQuery query when Admit(query, sender):
-                var timerError = FireDueTimers(NowUnixMs);
-                var result = _memory.Query(query.WithState);
-                ReplyAfterConfirmation(
-                    sender, new EntityAnswer(query.Number, query.WithState ? result : result with { Error = timerError }));
-                break;
-            default:
-                base.Serve(message, sender);
-                break;
+            base.Serve(message, sender);
+            return;
+        }
+
+        if (!Admit(request, sender)) return;
+        var now = NowUnixMs;
+        var timerError = FireDueTimers(now);
+        if (timerError is null && IsDue(now))
+        {
+            var behind = new EntityFailure(HostFailure.Unavailable, $"{Description} is catching up with its timers.");
+            ReplyAfterCommit(sender, EntityAnswer.Failed(request.Number, behind));
+        }
+        else if (request is JsonCall call)
+        {
+            Take(call, sender, now);
+        }
+        else
+        {
+            var result = request is JsonQuery { WithState: true } ? _memory.Query(true) : _memory.Query(false) with { Error = timerError };
+            ReplyAfterConfirmation(sender, new EntityAnswer(request.Number, result));
         }
     }
 
     private void Take(JsonCall call, IActorRef caller, long nowUnixMs)
     {
-        FireDueTimers(nowUnixMs);
         var turn = _memory.Take(call, nowUnixMs);
         Carry(turn);
         var answer = new EntityAnswer(call.Number, turn.Result);
@@ -52,10 +68,12 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         else ReplyAfterConfirmation(caller, answer);
     }
 
+    private bool IsDue(long nowUnixMs) => _memory.TimerDue is > 0 and var due && due <= nowUnixMs;
+
     /// <summary>Returns why a timer has failed; null if none has. Commands go on meanwhile, since one of them may be the repair.</summary>
     private string? FireDueTimers(long nowUnixMs)
     {
-        for (var i = 0; i < TimersPerTurn && _memory.TimerDue is > 0 and var due && due <= nowUnixMs; i++)
+        for (var i = 0; i < TimersPerTurn && IsDue(nowUnixMs); i++)
         {
             var turn = _memory.Fire(nowUnixMs);
             Carry(turn);

@@ -40,6 +40,13 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     /// <summary>So many bytes of state count as one entry for <see cref="SnapshotRule"/>.</summary>
     private const int BytesPerEntry = 32;
 
+    /// <summary>
+    /// An idempotency key stays for so many events. It is less than the window holds, which would drop the longest idle key.
+    /// </summary>
+    private const int KeyKeptForEvents = 60_000;
+
+    private const int TrimEveryEvents = 1_024;
+
     private readonly CommandWindow _window = new();
     private readonly RecentResults _withoutEvents = new();
     private TState _state = kind.Rules.Initial;
@@ -69,7 +76,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             CommandKnowledge.TooOld => Failed(CommandWindow.TooOld(call.Id).Text),
             _ => Try(call, nowUnixMs),
         };
-        if (turn is { Events.Count: 0, IsRetry: false }) _withoutEvents.Add(call, turn.Result);
+        if (turn is { Events.Count: 0, IsRetry: false }) _withoutEvents.Add(call, turn.Result, nowUnixMs);
         return turn;
     }
 
@@ -85,7 +92,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         var result = new JsonResult(Head) { HeadAt = _headAt, TimerDue = TimerDue };
         try
         {
-            return withState ? result with { State = _stateJson ??= kind.WriteState(_state) } : result;
+            return withState ? result with { State = _stateJson ??= kind.WriteState(_state).Json } : result;
         }
         catch (InvalidDataException cause)
         {
@@ -167,7 +174,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         }
     }
 
-    /// <summary>Applies the events as they read back, so that a replay gives the same state.</summary>
+    /// <summary>Takes the events and the state as they read back, so that a replay or a snapshot gives the same state.</summary>
     private JsonTurn Accept(IReadOnlyList<TEvent> events, JsonCall? call, long nowUnixMs)
     {
         if (events.Count > EntityLimits.EventsPerCommand)
@@ -181,7 +188,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             rows[i] = new JsonEvent(written, nowUnixMs, call?.User);
         }
 
-        var json = kind.WriteState(state);
+        (var json, state) = kind.WriteState(state);
         var timer = kind.Rules.TimerOf(state);
         var fired = call is null ? DueOf(_timer) : _timerFired;
         rows[^1] = rows[^1] with
@@ -207,5 +214,6 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         _headAt = row.AtUnixMs;
         _timerFired = row.TimerFired;
         if (row.Command != default) _window.NoteExecuted(row.Command, Head, count: 0, row.AtUnixMs, row.Fingerprint);
+        if (Head % TrimEveryEvents == 0 && _window.Count > KeyKeptForEvents) _window.TrimUpTo(Head - KeyKeptForEvents);
     }
 }

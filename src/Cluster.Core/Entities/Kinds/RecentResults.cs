@@ -6,17 +6,23 @@ namespace ActorCluster.Entities;
 /// <remarks>Not thread-safe. A caller's own retry has another number, and is decided again.</remarks>
 internal sealed class RecentResults
 {
-    private const int Max = 1_024;
+    /// <summary>Longer than a call is resent with the default time limit.</summary>
+    private const int KeptMs = 15_000;
 
     private readonly Dictionary<(CommandId Id, long Number), JsonResult> _results = [];
-    private readonly Queue<(CommandId Id, long Number)> _order = new();
+    private readonly Queue<(CommandId Id, long Number, long AtMs)> _order = new();
 
     public JsonResult? Find(EntityCall call) => _results.GetValueOrDefault((call.Id, call.Number));
 
-    public void Add(EntityCall call, JsonResult result)
+    public void Add(EntityCall call, JsonResult result, long nowMs)
     {
-        if (_order.Count == Max) _results.Remove(_order.Dequeue());
+        while (_order.TryPeek(out var oldest) && (_order.Count == EntityActor.PendingMax || nowMs - oldest.AtMs > KeptMs))
+        {
+            _order.Dequeue();
+            _results.Remove((oldest.Id, oldest.Number));
+        }
+
         _results.Add((call.Id, call.Number), result);
-        _order.Enqueue((call.Id, call.Number));
+        _order.Enqueue((call.Id, call.Number, nowMs));
     }
 }

@@ -10,10 +10,16 @@ namespace ActorCluster.Entities;
 internal sealed partial class TimerPoller(string kind, EntityHost host, TimerTable timers, JournalStore writer, ILogger log)
 {
     private const int PollEveryMs = 250;
-    private const int AtOnce = 256;
+    private const int AtOnce = 1_024;
 
     /// <summary>A timer whose rules fail waits so long, so that it does not hold up the others.</summary>
     private const int RetryFailedAfterMs = 60_000;
+
+    /// <summary>The same for an entity that does not answer.</summary>
+    private const int RetryUnansweredAfterMs = 1_000;
+
+    /// <summary>The wake-ups under way, by persistence id. One that is slow holds up no other.</summary>
+    private readonly Dictionary<string, Task> _waking = new(StringComparer.Ordinal);
 
     private long NowUnixMs => host.Setup.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
@@ -24,7 +30,8 @@ internal sealed partial class TimerPoller(string kind, EntityHost host, TimerTab
         while (true)
         {
             var hasMore = isInCharge() && !host.Setup.Journal.IsAway() && await WakeSomeAsync().WaitAsync(stop).ConfigureAwait(false);
-            if (!hasMore) await Task.Delay(PollEveryMs, stop).ConfigureAwait(false);
+            var pause = Task.Delay(PollEveryMs, stop);
+            await (hasMore ? Task.WhenAny(pause, Task.WhenAll(_waking.Values)).Unwrap() : pause).ConfigureAwait(false);
         }
     }
 
@@ -34,33 +41,54 @@ internal sealed partial class TimerPoller(string kind, EntityHost host, TimerTab
     /// <summary>True if more rows may be due.</summary>
     private async Task<bool> WakeSomeAsync()
     {
+        // Before the query, which may still see the row of a wake-up that ends meanwhile.
+        foreach (var (id, waking) in _waking)
+        {
+            if (waking.IsCompleted) _waking.Remove(id);
+        }
+
         try
         {
             var due = await timers.DueAsync(host.Setup.Journal.Reader, kind, NowUnixMs, AtOnce).ConfigureAwait(false);
-            await Task.WhenAll(due.Select(row => WakeAsync(row.Id, row.Seq))).ConfigureAwait(false);
+            foreach (var (id, seq) in due)
+            {
+                if (_waking.Count < AtOnce && !_waking.ContainsKey(id)) _waking.Add(id, WakeAsync(id, seq));
+            }
+
             return due.Count == AtOnce;
         }
-        catch (Exception cause) when (cause is HostException || StoreErrors.IsOfTheStore(cause))
+        catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
         {
-            return false; // The node reports that the database or a member fails, and the rows stay.
+            return false; // The node reports that the database fails.
         }
     }
 
     private async Task WakeAsync(string id, long seq)
     {
-        var key = EntityKind.KeyOfPersistenceId(id);
-        JsonResult result;
+        var next = await NextDueAsync(EntityKind.KeyOfPersistenceId(id)).ConfigureAwait(false);
+
+        // If it fails, the row stays and the entity is woken again.
+        await writer.WriteAsync(new StatementWork(timers.Move(id, seq, next), CancellationToken.None))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Wakes an entity, and returns when to do that again; 0 for never.</summary>
+    private async Task<long> NextDueAsync(string key)
+    {
+        string reason;
         try
         {
-            result = await JsonQuery.AskAsync(host.Calls, key).ConfigureAwait(false);
+            var result = await JsonQuery.AskAsync(host.Calls, key).ConfigureAwait(false);
+            if (result.Error is null) return result.TimerDue;
+            reason = result.Error;
         }
-        catch (HostException failure) when (!failure.IsRetryable)
+        catch (HostException failure)
         {
-            result = new JsonResult(0) { Error = failure.Message };
+            if (failure.IsRetryable) return NowUnixMs + RetryUnansweredAfterMs;
+            reason = failure.Message;
         }
 
-        if (result.Error is not null) TimerFailed(log, EntityKind.Describe(key), result.Error);
-        var next = result.Error is null ? result.TimerDue : NowUnixMs + RetryFailedAfterMs;
-        await writer.WriteAsync(new StatementWork(timers.Move(id, seq, next), CancellationToken.None)).ConfigureAwait(false);
+        TimerFailed(log, EntityKind.Describe(key), reason);
+        return NowUnixMs + RetryFailedAfterMs;
     }
 }

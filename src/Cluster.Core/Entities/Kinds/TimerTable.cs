@@ -32,6 +32,15 @@ internal sealed class TimerTable(StoreAddress store)
             """,
             ("id", id), ("kind", kind), ("due", due), ("seq", seq));
 
+    /// <summary>Adds a row or makes it earlier, unless a later event has written it.</summary>
+    public StoreStatement Ensure(string id, string kind, long seq, long due) => new(
+        $"""
+        INSERT INTO {_table}(persistence_id, kind, due, seq) VALUES(@id, @kind, @due, @seq)
+        ON CONFLICT (persistence_id) DO UPDATE SET due = excluded.due
+        WHERE {Name}.seq <= excluded.seq AND {Name}.due > excluded.due
+        """,
+        ("id", id), ("kind", kind), ("due", due), ("seq", seq));
+
     /// <summary>Moves a row or deletes it, unless a later event has written it since.</summary>
     public StoreStatement Move(string id, long seq, long due) => due == 0
         ? new StoreStatement($"DELETE FROM {_table} WHERE persistence_id = @id AND seq = @seq", ("id", id), ("seq", seq))
