@@ -17,7 +17,7 @@ public sealed class LoadTests(ITestOutputHelper output)
         cluster.Nodes.AddRange(cluster.Add("node1", BlockingServer.Flag, "true"), cluster.Add("node2", BlockingServer.Flag, "true"));
         foreach (var node in cluster.Nodes) node.Release = typeof(BlockingServer).Assembly.Location;
         await cluster.StartAsync();
-        var before = await StandingAsync(cluster);
+        var before = await MembershipAsync(cluster);
         using var http = new HttpClient();
 
         var burst = Stopwatch.StartNew();
@@ -25,7 +25,7 @@ public sealed class LoadTests(ITestOutputHelper output)
             Enumerable.Range(0, 200).Select(_ => http.GetStringAsync(new Uri(cluster[0].Clients, "/block"), TestContext.Current.CancellationToken)));
 
         output.WriteLine($"answered after {burst.ElapsedMilliseconds} ms");
-        Assert.Equal(before, await StandingAsync(cluster));
+        Assert.Equal(before, await MembershipAsync(cluster));
         Assert.Equal("", await cluster.StopAsync());
     }
 
@@ -39,7 +39,7 @@ public sealed class LoadTests(ITestOutputHelper output)
         await using var cluster = new SampleCluster(0, postgres: $"{server.ConnectionString};Username=nodes;Password=nodes");
         cluster.Nodes.AddRange(cluster.Add("node1"), cluster.Add("node2"));
         await cluster.StartAsync();
-        var before = await StandingAsync(cluster);
+        var before = await MembershipAsync(cluster);
         var users = Enumerable.Range(0, 100).Select(i => new ClusterClient(new() { Hosts = [cluster[i % 2].Clients], User = $"user{i}" })).ToList();
         try
         {
@@ -59,11 +59,11 @@ public sealed class LoadTests(ITestOutputHelper output)
         }
 
         Assert.DoesNotContain("too many connections", server.Log, StringComparison.Ordinal);
-        Assert.Equal(before, await StandingAsync(cluster));
+        Assert.Equal(before, await MembershipAsync(cluster));
     }
 
     /// <summary>The incarnations of the nodes, and the terms of the controllers once all of them run.</summary>
-    private static async Task<string> StandingAsync(SampleCluster cluster)
+    private static async Task<string> MembershipAsync(SampleCluster cluster)
     {
         List<long> terms = [];
         await Await.UntilAsync("the controllers run", TimeSpan.FromSeconds(20), async () =>

@@ -88,7 +88,7 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
     private Deed MoveRoom(string room, Incarnation to)
     {
         var (what, act) = MoveShard(ChatRoomRegion.ShardOf(room), to);
-        return (what, async () => (await chat.StandingAsync(room, "").ConfigureAwait(false)).Head > 0
+        return (what, async () => (await chat.MembershipAsync(room, "").ConfigureAwait(false)).Head > 0
             ? await act().ConfigureAwait(false)
             : new(false, "There is no room of that name; capitals count. A private one is moved by its shard."));
     }
@@ -125,7 +125,7 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
         var key = ConferenceKey.Of(conference);
         for (var tries = 0; tries < MoveTries; tries++, await Task.Delay(MoveAgainAfter).ConfigureAwait(false))
         {
-            if ((await chat.StandingAsync(key, "", withState: true).ConfigureAwait(false)).Conference?.Media is not { Life: not 0 } media)
+            if ((await chat.MembershipAsync(key, "", withState: true).ConfigureAwait(false)).Conference?.Media is not { Life: not 0 } media)
                 return new(false, $"Conference {conference} has no audio or video on any node.");
             if (media.Node == to) return new(true, $"Conference {conference} goes over {to}.");
             if ((await places.ExplainAsync(new PlacementRequest(conference)).ConfigureAwait(false)).Candidates.FirstOrDefault(c => c.Node == to)?.Obstacle is { } obstacle)

@@ -51,7 +51,7 @@ internal static class RoomWarmUp
             {
                 var client = new ClientId((UInt128)Random.Shared.NextInt64());
                 await Task.WhenAll(Enumerable.Range(1, messages + 1).Select(number => owner.Ask<EntityAnswers>(Call(client, number), over))).ConfigureAwait(false);
-                await owner.Ask<EntityAnswers>(new RoomQuestion(room, 0, ""), over).ConfigureAwait(false);
+                await owner.Ask<EntityAnswers>(new RoomQuery(room, 0, ""), over).ConfigureAwait(false);
             }
             finally
             {

@@ -96,8 +96,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     public Task<RoomReply> ExecuteForClientAsync(string room, RoomCommand command, CommandId id, long after, bool inline) =>
         _calls.CallAsync<RoomReply>(new RoomCall(room, _calls.NextNumber(), command, id, after), ofAClient: true, inline);
 
-    public Task<RoomStanding> StandingAsync(string room, string user, bool withState = false) =>
-        _calls.AskAsync<RoomStanding>(new RoomQuestion(room, _calls.NextNumber(), user, withState));
+    public Task<MembershipStatus> MembershipAsync(string room, string user, bool withState = false) =>
+        _calls.AskAsync<MembershipStatus>(new RoomQuery(room, _calls.NextNumber(), user, withState));
 
     public void Follow(string key, IEntityListener listener) => Entities.Follow(key, listener);
 

@@ -97,7 +97,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     }
 
     public async Task<bool> IsMemberAsync(string room, string user, CancellationToken cancel = default) =>
-        (await _reads.StandingAsync(Calls.KeyOf(room), ChatNames.User(user), withState: false, cancel).ConfigureAwait(false)).JoinedSeq > 0;
+        (await _reads.MembershipAsync(Calls.KeyOf(room), ChatNames.User(user), withState: false, cancel).ConfigureAwait(false)).JoinedSeq > 0;
 
     public Task<RoomReply> PinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
         CommandAsync(room, new PinCommand(ChatNames.User(user), seq), cancel);

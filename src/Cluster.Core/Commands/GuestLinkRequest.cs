@@ -21,7 +21,7 @@ internal sealed record GuestLinkRequest(string Room, DateTimeOffset? Until) : Re
             return Rejection.OutOfRange("until", $"A guest link must expire within the next {GuestLink.LifetimeMax.Days} days.");
         if (RoomRequest.UnlessAllHave(ConferenceWire.Guests, context.Host) is { } unknown) return unknown;
 
-        var state = (await context.Host.StandingAsync(Room!, "", withState: true).ConfigureAwait(false)).Conference;
+        var state = (await context.Host.MembershipAsync(Room!, "", withState: true).ConfigureAwait(false)).Conference;
         var caller = context.Caller;
         if (state is null || !(caller.IsAdmin || state.People.Any(person => person.IsHost && person.Name == caller.User)))
             return Rejections.Of(RoomRefusal.NotHost, Room!);

@@ -25,7 +25,7 @@ internal static class Invitations
         {
             // A host has the conference on their list, so making an absent user one is an invitation.
             var promotesParticipant = command is ConferenceCommand.Do { Act: ConferenceAct.Host }
-                && (await host.StandingAsync(room, invitee).ConfigureAwait(false)).JoinedSeq > 0;
+                && (await host.MembershipAsync(room, invitee).ConfigureAwait(false)).JoinedSeq > 0;
             return promotesParticipant ? Result.Of(command) : Rejections.Of(RoomRefusal.Blocked, room);
         }
         if (command is not ManageCommand invite) return Result.Of(command);

@@ -52,7 +52,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
         if (needed is not null && UnlessAllHave(needed, context.Host) is { } unknown) return unknown;
         if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax) return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
 
-        if (MayCreateDotSegment() && (await context.Host.StandingAsync(Room!, Command.User).ConfigureAwait(false)).Head == 0)
+        if (MayCreateDotSegment() && (await context.Host.MembershipAsync(Room!, Command.User).ConfigureAwait(false)).Head == 0)
             return new Rejection("BadRoomName", "A new room cannot be named '.' or '..', because a URL cannot have these names.");
 
         var command = AsSent(context);

@@ -18,7 +18,7 @@ internal sealed record UploadRequest(string Room, string Name, long Bytes) : Req
 
     public override async Task<Result<string>> HandleAsync(RequestContext context)
     {
-        var standing = await context.Host.StandingAsync(Room!, context.Caller.User).ConfigureAwait(false);
+        var standing = await context.Host.MembershipAsync(Room!, context.Caller.User).ConfigureAwait(false);
         return !RoomAccess.MayUpload(Room!, context.Caller.User, standing) ? Rejections.Of(RoomRefusal.NotInRoom, Room!)
             : standing.IsClosed ? Rejections.Of(RoomRefusal.Closed, Room!)
             : Result.Of(FileName.Of(Name)!);

@@ -26,7 +26,7 @@ internal sealed record ConferenceState(
 
 internal static class ConferenceStandings
 {
-    extension(RoomStanding standing)
+    extension(MembershipStatus standing)
     {
         /// <summary>What the user may know of the conference; null for nothing.</summary>
         public ConferenceState? Conference => standing.State as ConferenceState;

@@ -113,7 +113,7 @@ internal sealed class KeptRoom
         try
         {
             var key = ConferenceKey.Of(_name);
-            var standing = await _calls.StandingAsync(key, "", withState: true, _lost.Token).ConfigureAwait(false);
+            var standing = await _calls.MembershipAsync(key, "", withState: true, _lost.Token).ConfigureAwait(false);
             if (standing.Conference is not { } state || state.Media.Life != _life)
                 throw new MediaException(MediaFailure.NotThere, standing.Conference?.Media.Node is { Length: > 0 } node ? $"Conference {_name} is hosted on {node}. Reconnect its media there." : $"Conference {_name} has no media node yet. Try again.");
             lock (_conference) _conference.Restore(new RoomSnapshot(null, [], [], state));

@@ -28,7 +28,7 @@ internal sealed class MediaCaller(NodeState node, MediaOptions options, IRoomHos
     {
         try
         {
-            var standing = await host.StandingAsync(ConferenceKey.Of(conference), person, withState: true).ConfigureAwait(false);
+            var standing = await host.MembershipAsync(ConferenceKey.Of(conference), person, withState: true).ConfigureAwait(false);
             if (standing.JoinedSeq == 0 || standing.Conference is not { } state) return MediaReply.Failed(MediaFailure.Refused, $"You are not in conference {conference}; join it first.");
             if (request is MediaRequest.Publish publish && publish.Kinds.Any(kind => (Of(kind) & ~state.Plan.Media) != 0)) return MediaReply.Failed(MediaFailure.Refused, $"Conference {conference} is not for such media.");
             if (state.Media.Life == 0) return MediaReply.Failed(MediaFailure.Unavailable, state.Media.Reason is { Length: > 0 } why ? $"No node carries this conference: {why}" : "A node is being chosen for this conference, or none has a media server (Cluster:Media:Janus). Ask again.");

@@ -7,7 +7,7 @@ internal enum CommandKnowledge
     Fresh,
 
     /// <summary>It was executed, and its reply is known.</summary>
-    Repeat,
+    Retry,
 
     /// <summary>It is older than the window. Whether it was executed is forgotten, so it never is.</summary>
     TooOld,
@@ -42,7 +42,7 @@ internal sealed class CommandWindow
 
     /// <summary>An unanswered call is retried for some seconds, so younger commands are kept beyond the bound.</summary>
     private const long RetriedWithinMs = 10_000;
-    public const int RefusedClientsMax = 4_096;
+    public const int RejectedClientsMax = 4_096;
 
     /// <summary>How long a retry is recognized after the client's last command.</summary>
     public static readonly TimeSpan Retention = TimeSpan.FromHours(24);
@@ -73,7 +73,7 @@ internal sealed class CommandWindow
         if (client.Find(id.Sequence) is { } found)
         {
             executed = AsRemembered(found);
-            return CommandKnowledge.Repeat;
+            return CommandKnowledge.Retry;
         }
         return id.Sequence <= client.LowWater ? CommandKnowledge.TooOld
             : id.Sequence < client.HandledUpTo ? CommandKnowledge.Overtaken
@@ -103,7 +103,7 @@ internal sealed class CommandWindow
         _clients[id.Client] = new Client(id.Client) { HandledUpTo = id.Sequence };
         _rejectedOnly.Enqueue(id.Client);
         // Its next command is told that its predecessor is unknown, as it would be after a failover.
-        if (_rejectedOnly.Count <= RefusedClientsMax) return;
+        if (_rejectedOnly.Count <= RejectedClientsMax) return;
         var first = _rejectedOnly.Dequeue();
         if (_clients.GetValueOrDefault(first) is { Commands.Count: 0, LowWater: 0 }) _clients.Remove(first);
     }

@@ -46,7 +46,7 @@ internal interface IRoomHost : IEntitySubscriptions
 
     /// <summary>The user's membership and the newest sequence number, including all that was acknowledged before the call.</summary>
     /// <exception cref="HostException">As above; nothing takes effect.</exception>
-    Task<RoomStanding> StandingAsync(string room, string user, bool withState = false);
+    Task<MembershipStatus> MembershipAsync(string room, string user, bool withState = false);
 
     /// <summary>Tells a user's connections that their list of rooms has changed. It may get lost.</summary>
     void Notice(string user);

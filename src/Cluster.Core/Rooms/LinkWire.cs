@@ -12,7 +12,7 @@ internal static class LinkWire
     [
         WireType.Of<RoomCall, Wire.RoomCall>("room.call.v1", Wire.RoomCall.Parser, ToWire, From),
         WireType.Of<EntityCallBundle, Wire.RoomCallBundle>("room.calls.v1", Wire.RoomCallBundle.Parser, ToWire, From),
-        WireType.Of<RoomQuestion, Wire.RoomQuestion>("room.question.v1", Wire.RoomQuestion.Parser, ToWire, From),
+        WireType.Of<RoomQuery, Wire.RoomQuestion>("room.question.v1", Wire.RoomQuestion.Parser, ToWire, From),
         WireType.Of<EntitySubscribe, Wire.RoomListen>("room.listen.v1", Wire.RoomListen.Parser, ToWire, From),
         WireType.Of<RoomTyping, Wire.RoomTyping>("room.typing.v1", Wire.RoomTyping.Parser, ToWire, From),
         WireType.Of<EntitySubscribed, Wire.RoomListening>("room.listening.v1", Wire.RoomListening.Parser, ToWire, From),
@@ -37,7 +37,7 @@ internal static class LinkWire
                 EntityCall call => new() { Call = CallToWire(call) },
                 JsonQuery query => new() { Query = JsonWire.ToWire(query) },
                 EntityCallBundle calls => new() { Calls = ToWire(calls) },
-                RoomQuestion question => new() { Question = ToWire(question) },
+                RoomQuery question => new() { Question = ToWire(question) },
                 EntitySubscribe listen => new() { Listen = ToWire(listen) },
                 EntitySubscribed listening => new() { Listening = ToWire(listening) },
                 RoomTyping typing => new() { Typing = ToWire(typing) },
@@ -91,10 +91,10 @@ internal static class LinkWire
 
     private static EntityCall CallFrom(Wire.RoomCall wire) => wire.Entity is { } json ? JsonWire.From(json) : From(wire);
 
-    private static Wire.RoomQuestion ToWire(RoomQuestion question) =>
+    private static Wire.RoomQuestion ToWire(RoomQuery question) =>
         new() { Room = question.Key, Number = question.Number, User = question.User, WithState = question.WithState };
 
-    private static RoomQuestion From(Wire.RoomQuestion wire) => new(wire.Room, wire.Number, wire.User, wire.WithState);
+    private static RoomQuery From(Wire.RoomQuestion wire) => new(wire.Room, wire.Number, wire.User, wire.WithState);
 
     private static Wire.RoomListen ToWire(EntitySubscribe listen) =>
         new() { Room = listen.Key, Stop = listen.Stop, Attending = { listen.Attending }, Watching = { listen.Watching } };
@@ -156,26 +156,26 @@ internal static class LinkWire
     private static Wire.RoomAnswers.Types.Item ToWire(EntityAnswer answer) => answer switch
     {
         { Result: RoomReply reply } => ToWire(answer.Number, reply),
-        { Result: RoomStanding standing } => ToWire(answer.Number, standing),
+        { Result: MembershipStatus status } => ToWire(answer.Number, status),
         { Result: JsonResult json } => new() { Number = answer.Number, Entity = JsonWire.ToWire(json) },
         _ => new() { Number = answer.Number, Failure = (int)answer.Failure!.Kind + 1, Text = answer.Failure.Text },
     };
 
-    private static Wire.RoomAnswers.Types.Item ToWire(long number, RoomStanding standing)
+    private static Wire.RoomAnswers.Types.Item ToWire(long number, MembershipStatus status)
     {
         var wire = new Wire.RoomAnswers.Types.Item
         {
             Number = number,
             IsStanding = true,
-            Seq = standing.JoinedSeq,
-            Head = standing.Head,
-            Members = standing.Members,
-            ReadsFrom = standing.ReadsFrom == 1 ? 0 : standing.ReadsFrom,
-            Closed = standing.IsClosed,
-            HeadAt = standing.HeadAt,
-            ReadsAfterEnd = standing.ReadsAfterEnd,
+            Seq = status.JoinedSeq,
+            Head = status.Head,
+            Members = status.Members,
+            ReadsFrom = status.ReadsFrom == 1 ? 0 : status.ReadsFrom,
+            Closed = status.IsClosed,
+            HeadAt = status.HeadAt,
+            ReadsAfterEnd = status.ReadsAfterEnd,
         };
-        var state = RoomWire.ToWire(standing.State);
+        var state = RoomWire.ToWire(status.State);
         if (state is { Manifest: RoomWire.UnnamedState }) wire.Conference = state.Content;
         else wire.State = state;
         return wire;
@@ -197,7 +197,7 @@ internal static class LinkWire
         : wire.IsStanding ? new EntityAnswer(wire.Number, StandingFrom(wire))
         : new EntityAnswer(wire.Number, ReplyFrom(wire));
 
-    private static RoomStanding StandingFrom(Wire.RoomAnswers.Types.Item wire) =>
+    private static MembershipStatus StandingFrom(Wire.RoomAnswers.Types.Item wire) =>
         new(wire.Seq, wire.Head, wire.Members, RoomWire.StateFrom(wire.State, wire.HasConference ? wire.Conference : null))
         {
             ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom,

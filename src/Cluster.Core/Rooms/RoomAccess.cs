@@ -10,7 +10,7 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
 {
     public bool IsMember => Since > 0;
 
-    public static RoomAccess Of(RoomStanding standing) => new(standing.JoinedSeq, standing.ReadsFrom, standing.Head);
+    public static RoomAccess Of(MembershipStatus status) => new(status.JoinedSeq, status.ReadsFrom, status.Head);
 
     /// <summary>After a join that succeeded.</summary>
     public static RoomAccess Of(string room, RoomReply joined) =>
@@ -29,7 +29,7 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     /// <param name="room">Its key.</param>
     /// <param name="asked">What the room said of the user when the leave was sent.</param>
     /// <param name="leftAt">Sequence of the leave.</param>
-    public static RoomAccess BeforeLeave(string room, RoomStanding asked, long leftAt) =>
+    public static RoomAccess BeforeLeave(string room, MembershipStatus asked, long leftAt) =>
         asked.JoinedSeq > 0 && asked.JoinedSeq < leftAt ? Of(asked)
         : RoomKey.KindOf(room) == RoomKind.Public && !asked.IsClosed ? new(leftAt - 1, 1, leftAt)
         : default;
@@ -38,7 +38,7 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     public static long FirstOf(RoomKind kind, long since) => kind == RoomKind.Private ? since : 1;
 
     /// <summary>Both users of a conversation may upload before it exists, since its first message may carry a file.</summary>
-    public static bool MayUpload(string room, string user, RoomStanding standing) => standing.JoinedSeq > 0 || RoomKey.IsConversationOf(room, user);
+    public static bool MayUpload(string room, string user, MembershipStatus status) => status.JoinedSeq > 0 || RoomKey.IsConversationOf(room, user);
 
     public bool Covers(long seq) => IsMember && seq >= From && seq <= Head;
 

@@ -51,7 +51,7 @@ internal abstract class RoomActor : EntityActor
             case MessageLookups.Found found:
                 Take(found);
                 break;
-            case RoomQuestion question when Admit(question, sender):
+            case RoomQuery question when Admit(question, sender):
                 ReplyAfterConfirmation(sender, new EntityAnswer(question.Number, _memory.Standing(question.User, question.WithState)));
                 break;
             case RoomTyping typing when _memory.MayType(typing.User):

@@ -7,11 +7,11 @@ namespace ActorCluster.Rooms;
 /// <summary>Reads and follows rooms for code in this process.</summary>
 internal sealed class RoomCalls(IRoomHost host) : IDisposable
 {
-    private readonly Lazy<RoomRelayDriver> _relays = new(() => new RoomRelayDriver(host, static _ => { }));
+    private readonly Lazy<RoomRelays> _relays = new(() => new RoomRelays(host, static _ => { }));
 
-    /// <inheritdoc cref="IRoomHost.StandingAsync" path="/summary" />
+    /// <inheritdoc cref="IRoomHost.MembershipAsync" path="/summary" />
     /// <exception cref="ChatRoomException">There was no answer.</exception>
-    public Task<RoomStanding> StandingAsync(string room, string user, bool withState, CancellationToken cancel) => Told(host.StandingAsync(room, user, withState), isQuestion: true, cancel);
+    public Task<MembershipStatus> MembershipAsync(string room, string user, bool withState, CancellationToken cancel) => Told(host.MembershipAsync(room, user, withState), isQuestion: true, cancel);
 
     /// <summary>A page of a room's history.</summary>
     /// <exception cref="ChatRoomException">The store does not answer.</exception>

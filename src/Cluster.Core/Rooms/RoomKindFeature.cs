@@ -18,5 +18,5 @@ internal abstract class RoomKindFeature(NodeState node, RoomServices rooms, stri
 
     public override async Task<ProbeFailure?> ProbeAsync() => Plan is null || WithoutHosts is not null
         ? null
-        : await HostException.ProbeAsync(Rooms.Host.StandingAsync(ProbeKey, "")).ConfigureAwait(false);
+        : await HostException.ProbeAsync(Rooms.Host.MembershipAsync(ProbeKey, "")).ConfigureAwait(false);
 }

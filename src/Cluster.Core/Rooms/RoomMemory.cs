@@ -67,9 +67,9 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         var isOvertaken = false;
         switch (_window.Find(id, out var executed))
         {
-            case CommandKnowledge.Repeat when after != IRoomHost.Unordered && !IsRetry(command, executed):
+            case CommandKnowledge.Retry when after != IRoomHost.Unordered && !IsRetry(command, executed):
                 return new RoomTurn(null, null, new EntityFailure(HostFailure.IdUsed, WhyUsed(command, executed)), IsSure: true);
-            case CommandKnowledge.Repeat:
+            case CommandKnowledge.Retry:
                 // Whether he is still a member must be sure: it opens the room's stream to him.
                 return command is JoinCommand or CreateCommand
                     ? new RoomTurn(null, new RoomReply(RoomRefusal.None, executed.Seq, executed.Count) { Since = _room.JoinedSeq(command.User) })
@@ -138,7 +138,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         _room.Decide(command, nowUnixMs).Event is { } happened ? Record(happened, default, 0, nowUnixMs) : null;
 
     /// <summary>What it says of a user.</summary>
-    public RoomStanding Standing(string user, bool withState = false) =>
+    public MembershipStatus Standing(string user, bool withState = false) =>
         new(_room.JoinedSeq(user), Head, Members, withState ? _room.StateFor(user) : null)
         {
             ReadsFrom = _room.ReadsFrom(user),

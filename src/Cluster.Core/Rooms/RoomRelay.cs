@@ -3,9 +3,9 @@ using ActorCluster.Entities;
 namespace ActorCluster.Rooms;
 
 /// <summary>One room as this node follows it, with what only rooms have: erasure, expiry, typing and shared frames. Thread-safe.</summary>
-internal sealed class RoomRelay(string key, RoomRelayDriver driver, RoomWindow window) : EntityRelay<RoomItem>(key, driver, window)
+internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window) : EntityRelay<RoomItem>(key, driver, window)
 {
-    private readonly RoomRelayDriver _driver = driver;
+    private readonly RoomRelays _driver = driver;
     private readonly RoomWindow _window = window;
     private volatile RoomFrame? _frame;
 
@@ -20,9 +20,9 @@ internal sealed class RoomRelay(string key, RoomRelayDriver driver, RoomWindow w
 
     public override IReadOnlyCollection<string> Watching => UsersOf(onlyWatching: true);
 
-    private IEnumerable<IRoomFollower> Followers => Subscribers.OfType<IRoomFollower>();
+    private IEnumerable<IRoomSubscriber> RoomSubscribers => Subscribers.OfType<IRoomSubscriber>();
 
-    /// <summary>Offers the other followers a frame that was made of these items.</summary>
+    /// <summary>Offers the other subscribers a frame that was made of these items.</summary>
     public void Share(RoomFrame frame, IReadOnlyList<RoomItem> items)
     {
         // In this order, so that either this check or an erasure that runs meanwhile takes it back.
@@ -75,7 +75,7 @@ internal sealed class RoomRelay(string key, RoomRelayDriver driver, RoomWindow w
     public override void Signalled(IEntitySignal signal)
     {
         if (signal is not RoomTyping typing) return;
-        foreach (var follower in Followers) follower.Typing(typing.User);
+        foreach (var subscriber in RoomSubscribers) subscriber.Typing(typing.User);
     }
 
     protected override void Received(IReadOnlyList<EntityItem> items)
@@ -84,7 +84,7 @@ internal sealed class RoomRelay(string key, RoomRelayDriver driver, RoomWindow w
     }
 
     private string[] UsersOf(bool onlyWatching) => ReportsUsers
-        ? [.. Followers.Where(follower => follower.OnlyWatches == onlyWatching)
-            .Select(follower => follower.User).OfType<string>().Distinct()]
+        ? [.. RoomSubscribers.Where(subscriber => subscriber.OnlyWatches == onlyWatching)
+            .Select(subscriber => subscriber.User).OfType<string>().Distinct()]
         : [];
 }

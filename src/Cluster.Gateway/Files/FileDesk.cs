@@ -77,7 +77,7 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableA
     {
         var intake = new FileIntake(files, pass);
         if (intake.WhyNot(context.Request.ContentLength) is { } wrong) return wrong;
-        var standing = await host.StandingAsync(pass.Room, pass.User).ConfigureAwait(false);
+        var standing = await host.MembershipAsync(pass.Room, pass.User).ConfigureAwait(false);
         if (!RoomAccess.MayUpload(pass.Room, pass.User, standing))
             return new FileRefusal(403, nameof(RoomRefusal.NotInRoom), $"You are not in {RoomKey.Describe(pass.Room)} any more.");
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } server) server.MaxRequestBodySize = null; // The intake counts.
@@ -90,7 +90,7 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableA
 
     private async Task<FileRefusal?> GiveAsync(HttpContext context, FilePass pass)
     {
-        var access = RoomAccess.Of(await host.StandingAsync(pass.Room, pass.User).ConfigureAwait(false));
+        var access = RoomAccess.Of(await host.MembershipAsync(pass.Room, pass.User).ConfigureAwait(false));
         if (await FindAsync(access, pass.Room, pass.Of).ConfigureAwait(false) is not { } file || await files.ReadAsync(file.Id, 0).ConfigureAwait(false) is not { } piece)
             return new FileRefusal(404, nameof(RoomRefusal.NoSuchFile), "There is no such file, or it is not for you.");
         var disposition = new ContentDispositionHeaderValue(FileType.IsPicture(file.Type) ? "inline" : "attachment");

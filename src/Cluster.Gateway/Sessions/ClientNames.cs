@@ -91,7 +91,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         && _partners.TryGetValue(RoomKey.NameOf(room), out var id) && _erased.Contains(id) ? id : null;
 
     private async Task<bool> TalksToAsync(string id) =>
-        (await host.StandingAsync(RoomKey.Direct(user, id), user).ConfigureAwait(false)).JoinedSeq > 0;
+        (await host.MembershipAsync(RoomKey.Direct(user, id), user).ConfigureAwait(false)).JoinedSeq > 0;
 
     private bool IsUnresolved(string room) => directory is not null && RoomKey.KindOf(room) == RoomKind.Direct
         && RoomKey.NameOf(room) is var name && name != user && ChatNames.IsUser(name) && !_partners.ContainsKey(name);

@@ -28,7 +28,7 @@ internal enum ReadOutcome
 /// <param name="key">The room's key.</param>
 /// <param name="room">The room as the client calls it.</param>
 /// <param name="start">From <see cref="Subscriber.FindStartAsync"/>, or from the reply to a join.</param>
-internal abstract class RoomSubscription(Subscriber subscriber, string key, string room, StreamStart start) : IRoomFollower
+internal abstract class RoomSubscription(Subscriber subscriber, string key, string room, StreamStart start) : IRoomSubscriber
 {
     public static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
@@ -192,7 +192,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
 
     private async Task<Rejection?> WhyNotMemberAsync()
     {
-        var (standing, rejection) = await subscriber.StandingAsync(key).ConfigureAwait(false);
+        var (standing, rejection) = await subscriber.MembershipAsync(key).ConfigureAwait(false);
         return rejection ?? (standing.JoinedSeq == Access.Since ? null : Rejections.Of(RoomRefusal.NotInRoom, room));
     }
 }

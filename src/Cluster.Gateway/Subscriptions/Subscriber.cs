@@ -8,7 +8,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>What the subscriptions of a node share.</summary>
-internal sealed record SubscriptionServices(CommandDispatcher Dispatcher, RoomRelayDriver Relays)
+internal sealed record SubscriptionServices(CommandDispatcher Dispatcher, RoomRelays Relays)
 {
     public CommandIds Ids { get; } = new();
 }
@@ -27,20 +27,20 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
 
     public Caller Caller => _caller;
 
-    /// <inheritdoc cref="IRoomFollower.OnlyWatches" />
+    /// <inheritdoc cref="IRoomSubscriber.OnlyWatches" />
     public bool OnlyWatches { get; init; }
 
     /// <summary>How many rechecks have begun. Read it before a request whose answer opens a subscription.</summary>
     public int Rechecks => _rechecks;
 
-    public RoomRelayDriver Relays => services.Relays;
+    public RoomRelays Relays => services.Relays;
 
     /// <summary>Checks that the user may read a room. The stream begins where the client asks, as far as that is allowed.</summary>
     /// <exception cref="HostException">The room, the database or the policy did not answer.</exception>
     public async Task<Result<StreamStart>> FindStartAsync(string room, StreamPosition from)
     {
         var rechecks = Rechecks;
-        var (standing, rejection) = await StandingAsync(room).ConfigureAwait(false);
+        var (standing, rejection) = await MembershipAsync(room).ConfigureAwait(false);
         if (rejection is not null) return rejection;
         var access = RoomAccess.Of(standing);
         if (!access.IsMember) return Rejections.Of(RoomRefusal.NotInRoom, room);
@@ -64,8 +64,8 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
 
     /// <summary>What a room says of the user, if the policy lets them read it.</summary>
     /// <exception cref="HostException">The room or the policy did not answer.</exception>
-    public ValueTask<Result<RoomStanding>> StandingAsync(string room) =>
-        services.Dispatcher.DispatchAsync(Caller, new StandingRequest(room));
+    public ValueTask<Result<MembershipStatus>> MembershipAsync(string room) =>
+        services.Dispatcher.DispatchAsync(Caller, new MembershipRequest(room));
 
     /// <summary>Asks the policy again about each subscription. Returns in how many rooms one has ended.</summary>
     public async Task<int> RecheckAsync()

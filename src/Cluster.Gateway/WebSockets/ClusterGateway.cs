@@ -29,7 +29,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private readonly IGatewayNode _node;
     private readonly ILogger<ClusterGateway> _log;
     private readonly TimeProvider _time;
-    private readonly RoomRelayDriver _rooms;
+    private readonly RoomRelays _rooms;
     private readonly Timer _clock;
     private volatile bool _isStopped;
     private int _connections;
@@ -45,7 +45,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         host.RoomsChanged += TellOfRooms;
         (_host, _node, _log, _time) = (host, node, log, time ?? TimeProvider.System);
         if (files is not null) Files = new FileDesk(host, files, () => node.Secrets, _time);
-        _rooms = new RoomRelayDriver(host, log.RoomsUnreadable);
+        _rooms = new RoomRelays(host, log.RoomsUnreadable);
         host.WentBack += ReadAgain; // After the relays' own handler, so that clients which come back find none of the old ones.
         Tokens = new SessionToken(() => node.Secrets);
         Options = options.Value;
@@ -84,7 +84,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public IChatHost Host => _host;
 
-    public RoomRelayDriver Relays => _rooms;
+    public RoomRelays Relays => _rooms;
 
     public SubscriptionServices Subscriptions { get; }
 

@@ -13,7 +13,7 @@ internal sealed class MembershipChange
     private readonly string _key;
     private readonly Stay _stay;
     private readonly int _rechecks;
-    private readonly Task<RoomStanding?>? _beforeLeave;
+    private readonly Task<MembershipStatus?>? _beforeLeave;
     private StreamStart? _stream;
     private long _seq;
 
@@ -26,7 +26,7 @@ internal sealed class MembershipChange
         _rechecks = session.Subscriber.Rechecks;
 
         // After the leave, the room no longer says what the user could read.
-        if (isLeave && Subscriptions.Resumes.Has(Room)) _beforeLeave = TryStandingAsync();
+        if (isLeave && Subscriptions.Resumes.Has(Room)) _beforeLeave = TryMembershipAsync();
     }
 
     /// <summary>A connection that streams a conference is in the call already, and must not take it over from itself.</summary>
@@ -66,7 +66,7 @@ internal sealed class MembershipChange
 
         // A room that is streamed already goes on where it is.
         long? newestAfter = _command.Fields.Newest < 0 || Subscriptions.Has(Room) ? null : access.Clamp(reply.Head - _command.Fields.Newest);
-        var at = newestAfter == reply.Head ? (await TryStandingAsync().ConfigureAwait(false))?.TimeOf(reply.Head) ?? 0 : 0;
+        var at = newestAfter == reply.Head ? (await TryMembershipAsync().ConfigureAwait(false))?.TimeOf(reply.Head) ?? 0 : 0;
         _stream = new StreamStart(access, newestAfter ?? Math.Max(reply.Seq, reply.Since), _rechecks);
         return ServerFrames.Ok(_command.Id, w =>
         {
@@ -79,11 +79,11 @@ internal sealed class MembershipChange
     }
 
     /// <summary>Null if the room does not answer, or the policy does not let the user read it.</summary>
-    private async Task<RoomStanding?> TryStandingAsync()
+    private async Task<MembershipStatus?> TryMembershipAsync()
     {
         try
         {
-            return (await _session.Subscriber.StandingAsync(_key).ConfigureAwait(false)).Value;
+            return (await _session.Subscriber.MembershipAsync(_key).ConfigureAwait(false)).Value;
         }
         catch (HostException)
         {

@@ -171,7 +171,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
         var call = new RoomCall("raku", 1, new SayCommand("ann", "hi"), new CommandId(new ClientId(2), 3), 2);
         IWire[] items =
         [
-            call, new EntityCallBundle([call]), new RoomQuestion("raku", 4, "ann", true), new EntitySubscribe("raku", Stop: true), new LocateEntity("raku"),
+            call, new EntityCallBundle([call]), new RoomQuery("raku", 4, "ann", true), new EntitySubscribe("raku", Stop: true), new LocateEntity("raku"),
             new RoomTyping("raku", "ann"),
             new EntityAnswers([new(1, new RoomReply(RoomRefusal.None, 5, 6))]), new EntitySubscribed("raku", 7, 8),
             new EntityEvents("raku", [new RoomItem(9, new SaidEvent("ann", "hi"), 10)]),

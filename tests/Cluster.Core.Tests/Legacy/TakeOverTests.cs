@@ -124,7 +124,7 @@ public abstract class TakeOverTests(PostgresServer? postgres)
 
         var memory = store.Recover(Shown(store, room));
         Assert.Equal((room.Seq, room.Members.Length), (memory.Head, memory.Members));
-        foreach (var (user, joined) in room.Members) Assert.Equal(new RoomStanding(joined, room.Seq, room.Members.Length), memory.Standing(user));
+        foreach (var (user, joined) in room.Members) Assert.Equal(new MembershipStatus(joined, room.Seq, room.Members.Length), memory.Standing(user));
 
         var members = 0;
         var after = room.Items.ToDictionary(i => i.Seq, i => members += i.Kind switch { "created" or "joined" => 1, "left" => -1, _ => 0 });

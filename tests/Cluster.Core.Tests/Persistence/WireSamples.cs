@@ -111,7 +111,7 @@ internal static class WireSamples
         },
         .. s_commands.Select(command => new RoomCall("raku", 32, command, s_id, -1) { Trace = "trace" }),
         new EntityCallBundle([.. s_commands.Take(2).Select(command => new RoomCall("raku", 33, command, s_id, 34))]),
-        .. ((string[])[RoomKey.Private("id"), RoomKey.Direct("bob", "ann"), ConferenceKey.Of("board")]).Select(room => new RoomQuestion(room, 35, "ann", true)),
+        .. ((string[])[RoomKey.Private("id"), RoomKey.Direct("bob", "ann"), ConferenceKey.Of("board")]).Select(room => new RoomQuery(room, 35, "ann", true)),
         new EntitySubscribe("raku", true) { Attending = ["ann"] },
         new RoomTyping("raku", "ann"),
         new EntitySubscribed("raku", 36, 37),
@@ -121,7 +121,7 @@ internal static class WireSamples
                 "None NotInRoom RoomExists TextTooLong RoomFull Waiting Locked Ended Removed NotHost NobodyThere LastHost MediaNotAllowed " +
                 "NotInvited NotAllowed Closed LastOwner NoSuchMessage TooManyReactions NoSuchFile")
                 .Select(refusal => new EntityAnswer(38, new RoomReply(refusal, 39, 40) { Head = 41, Since = 42 })),
-            new EntityAnswer(43, new RoomStanding(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
+            new EntityAnswer(43, new MembershipStatus(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
             .. Each<HostFailure>("Busy Unavailable StoreUnavailable Timeout OutOfOrder TooOld Faulted NotHosted IdUsed")
                 .Select(kind => new EntityAnswer(48, null, new EntityFailure(kind, "why"))),
         ]),
@@ -207,13 +207,13 @@ internal static class WireSamples
             .. Each<RoomRefusal>("Filtered Blocked LinkRevoked").Select(refusal => new EntityAnswer(96, new RoomReply(refusal, 97, 98))),
             .. Each<ReplyRemark>("AlreadyIn HostAway")
                 .Select(remark => new EntityAnswer(99, new RoomReply(RoomRefusal.None, 110, 111) { ReadsFrom = 112, Remark = remark })),
-            new EntityAnswer(113, new RoomStanding(114, 115, 116, new PinnedMessages([117])) { HeadAt = 118, ReadsAfterEnd = true }),
+            new EntityAnswer(113, new MembershipStatus(114, 115, 116, new PinnedMessages([117])) { HeadAt = 118, ReadsAfterEnd = true }),
         ]),
         new EntityBatch(119,
         [
             new RoomCall("raku", 120, s_laterCommands[0], s_id, 121),
             new EntityCallBundle([new RoomCall("raku", 122, s_laterCommands[1], s_id, 123)]),
-            new RoomQuestion("raku", 124, "ann", true),
+            new RoomQuery("raku", 124, "ann", true),
             new EntitySubscribe("raku", true),
             new EntityAnswers([new EntityAnswer(125, new RoomReply(RoomRefusal.None, 126, 127))]),
             new EntityEvents("raku", [new RoomItem(128, s_laterEvents[0], 129)]),

@@ -11,7 +11,7 @@ public class CommandWindowTests
     public void What_was_executed_is_a_repeat_with_its_answer()
     {
         _window.NoteExecuted(Id(1), 41, 3, 0);
-        Assert.Equal(CommandKnowledge.Repeat, _window.Find(Id(1), out var executed));
+        Assert.Equal(CommandKnowledge.Retry, _window.Find(Id(1), out var executed));
         Assert.Equal(new ExecutedCommand(1, 41, 3), executed);
         Assert.Equal(CommandKnowledge.Fresh, _window.Find(Id(2), out _));
     }
@@ -21,7 +21,7 @@ public class CommandWindowTests
     {
         for (var i = 1; i <= 300; i++) _window.NoteExecuted(Id(i), i, 1, 0);
         Assert.Equal(CommandKnowledge.TooOld, _window.Find(Id(44), out _));
-        Assert.Equal(CommandKnowledge.Repeat, _window.Find(Id(45), out _));
+        Assert.Equal(CommandKnowledge.Retry, _window.Find(Id(45), out _));
         Assert.True(_window.HasHandled(Client, 44));
     }
 
@@ -39,10 +39,10 @@ public class CommandWindowTests
         _window.NoteHandled(new CommandId(new ClientId(1), 1));
         _window.NoteHandled(Id(1));
         _window.NoteExecuted(Id(2), 1, 1, 0);
-        for (var i = 0; i < 3 * CommandWindow.RefusedClientsMax; i++) _window.NoteHandled(new CommandId(new ClientId((UInt128)(1_000 + i)), 1));
-        Assert.Equal(CommandWindow.RefusedClientsMax + 1, _window.Clients);
+        for (var i = 0; i < 3 * CommandWindow.RejectedClientsMax; i++) _window.NoteHandled(new CommandId(new ClientId((UInt128)(1_000 + i)), 1));
+        Assert.Equal(CommandWindow.RejectedClientsMax + 1, _window.Clients);
         Assert.False(_window.HasHandled(new ClientId(1), 1));
-        Assert.Equal(CommandKnowledge.Repeat, _window.Find(Id(2), out _));
+        Assert.Equal(CommandKnowledge.Retry, _window.Find(Id(2), out _));
     }
 
     [Fact]
@@ -52,9 +52,9 @@ public class CommandWindowTests
         for (var i = 1; i <= clients; i++)
             for (var sequence = 1; sequence <= 2; sequence++) _window.NoteExecuted(new CommandId(new ClientId((UInt128)i), sequence), 1, 1, i);
         _window.NoteExecuted(new CommandId(new ClientId(1), 3), 1, 1, clients + 1); // Speaks again, so the second is the one.
-        Assert.Equal(CommandKnowledge.Repeat, _window.Find(new CommandId(new ClientId(1), 1), out _));
+        Assert.Equal(CommandKnowledge.Retry, _window.Find(new CommandId(new ClientId(1), 1), out _));
         Assert.Equal(CommandKnowledge.Fresh, _window.Find(new CommandId(new ClientId(2), 1), out _));
-        Assert.Equal(CommandKnowledge.Repeat, _window.Find(new CommandId(new ClientId(3), 1), out _));
+        Assert.Equal(CommandKnowledge.Retry, _window.Find(new CommandId(new ClientId(3), 1), out _));
         Assert.Equal(CommandWindow.PerEntityMax - 1, _window.Count);
     }
 

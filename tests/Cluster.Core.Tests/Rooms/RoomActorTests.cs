@@ -57,7 +57,7 @@ public sealed class RoomActorTests : TestKit
         _turnstile.Enter();
         Tell(room, 2, new SayCommand("ann", "hi"));
         Tell(room, 2, new SayCommand("ann", "hi"));
-        room.Tell(new RoomQuestion("raku", ++_number, "ann"), TestActor);
+        room.Tell(new RoomQuery("raku", ++_number, "ann"), TestActor);
         Tell(room, 3, new SayCommand("bob", "hi"));
         _store.Execute("CREATE TRIGGER full BEFORE INSERT ON ac_journal BEGIN SELECT RAISE(ABORT, 'disk full'); END");
         await WatchAsync(room);
@@ -189,7 +189,7 @@ public sealed class RoomActorTests : TestKit
         var late = new TaskCompletionSource();
         using var slow = new RoomJournal(asItWas.Address with { Reach = () => late.Task });
         var room = Sys.ActorOf(ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(slow, new EventRetention(TimeSpan.Zero, 0))));
-        room.Tell(new RoomQuestion("raku", 0, "u1"), TestActor);
+        room.Tell(new RoomQuery("raku", 0, "u1"), TestActor);
         for (var i = 1; i <= SnapshotRule.TailMax; i++) Tell(room, i, new JoinCommand($"u{i}"));
         await AnswersAsync(SnapshotRule.TailMax);
 
@@ -209,7 +209,7 @@ public sealed class RoomActorTests : TestKit
 
         var next = Start();
         await WatchAsync(next);
-        next.Tell(new RoomQuestion("raku", 1, "u1"), TestActor);
+        next.Tell(new RoomQuery("raku", 1, "u1"), TestActor);
         Assert.Equal(
             "Room raku has a snapshot of event 16, but its journal ends at 10: the database has lost events.",
             (await AnswersAsync(1))[0].Failure?.Text);
@@ -343,9 +343,9 @@ public sealed class RoomActorTests : TestKit
         return (await AnswersAsync(1))[0];
     }
 
-    private async Task<RoomStanding> QuestionAsync(IActorRef room, string user)
+    private async Task<MembershipStatus> QuestionAsync(IActorRef room, string user)
     {
-        room.Tell(new RoomQuestion("raku", ++_number, user), TestActor);
+        room.Tell(new RoomQuery("raku", ++_number, user), TestActor);
         return (await AnswersAsync(1))[0].Standing!;
     }
 

@@ -10,6 +10,6 @@ internal static class RoomAnswers
     {
         public RoomReply? Reply => answer.Result as RoomReply;
 
-        public RoomStanding? Standing => answer.Result as RoomStanding;
+        public MembershipStatus? Standing => answer.Result as MembershipStatus;
     }
 }

@@ -40,13 +40,13 @@ public class RoomWireTests
         ["room.snapshot.v1"] = ("0A070A03616E6E10010A070A03626F6210021203616E6E1A27090807060504030201111817161514131211180420FBE4CA91AF332A020506320201023A020102", new RoomSnapshot("ann", [new RoomMember("ann", 1), new RoomMember("bob", 2)], [new ClientCommands(Id.Client, 4, At, [new ExecutedCommand(5, 1, 1), new ExecutedCommand(6, 2, 2)])])),
         ["room.call.v1"] = ("0A0472616B75100918032203616E6E2A02686931080706050403020139181716151413121140054801", new RoomCall("raku", 9, new SayCommand("ann", "hi"), Id, IRoomHost.Unordered)),
         ["room.calls.v1"] = ("0A290A0472616B75100918032203616E6E2A02686931080706050403020139181716151413121140054801", new EntityCallBundle([new RoomCall("raku", 9, new SayCommand("ann", "hi"), Id, IRoomHost.Unordered)])),
-        ["room.question.v1"] = ("0A0472616B7510091A03616E6E", new RoomQuestion("raku", 9, "ann")),
+        ["room.question.v1"] = ("0A0472616B7510091A03616E6E", new RoomQuery("raku", 9, "ann")),
         ["room.listen.v1"] = ("0A0472616B751001", new EntitySubscribe("raku", Stop: true)),
         ["room.listening.v1"] = ("0A0472616B75100C1803", new EntitySubscribed("raku", 12, 3)),
         ["room.answers.v1"] = ("0A060801100120030A0A0802180120032801300C0A0A08033801420466756C6C", new EntityAnswers(
         [
             new EntityAnswer(1, new RoomReply(RoomRefusal.NotInRoom, 0, 3)),
-            new EntityAnswer(2, new RoomStanding(1, 12, 3)),
+            new EntityAnswer(2, new MembershipStatus(1, 12, 3)),
             new EntityAnswer(3, null, new EntityFailure(HostFailure.Busy, "full")),
         ])),
         ["room.news.v1"] = ("0A0472616B75100C1A250A0F726F6F6D2E6D6573736167652E763112120A03616E6E1202686918FBE4CA91AF3338031A1E0A0C726F6F6D2E6C6566742E7631120E0A03616E6E18FBE4CA91AF333802", new EntityEvents("raku", [new RoomItem(12, new SaidEvent("ann", "hi"), At) { MembersAfter = 3 }, new RoomItem(13, new LeftEvent("ann"), At) { MembersAfter = 2 }])),
@@ -78,9 +78,9 @@ public class RoomWireTests
         foreach (var command in commands) Same(new RoomCall(ConferenceKey.Of("standup"), 1, command, Id, 0));
         var state = new ConferenceState("ann", s_plan, IsStarted: true, IsLocked: true, HasEnded: true, [new Person("ann", PersonStanding.Here, 3, true, true, true, MediaKinds.Camera, true), new Person("bob", PersonStanding.Waiting, 4)], new MediaPlace("node1", 7, "it has room")) { IsPinned = true };
         Same(new RoomSnapshot("ann", [], [], state));
-        Same(new RoomQuestion("x", 1, "ann", WithState: true));
+        Same(new RoomQuery("x", 1, "ann", WithState: true));
         Same(new EntitySubscribe("x") { Attending = ["ann", "bob"] });
-        Same(new EntityAnswers([new EntityAnswer(1, new RoomStanding(1, 2, 3, state))]));
+        Same(new EntityAnswers([new EntityAnswer(1, new MembershipStatus(1, 2, 3, state))]));
         Same(new StoredEvent(new JoinedEvent("ann") { IsAttended = true }, At, Id, 1));
     }
 
@@ -102,7 +102,7 @@ public class RoomWireTests
             Messages = 7,
             Charter = new RoomCharter(IsOwned: true, IsClosed: true, ["eve"], ["joe"]),
         });
-        Same(new EntityAnswers([new EntityAnswer(1, new RoomReply(RoomRefusal.None, 2, 3) { Head = 9 }), new EntityAnswer(2, new RoomStanding(5, 9, 3) { ReadsFrom = 5, IsClosed = true })]));
+        Same(new EntityAnswers([new EntityAnswer(1, new RoomReply(RoomRefusal.None, 2, 3) { Head = 9 }), new EntityAnswer(2, new MembershipStatus(5, 9, 3) { ReadsFrom = 5, IsClosed = true })]));
     }
 
     [Fact]

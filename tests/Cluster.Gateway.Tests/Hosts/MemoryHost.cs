@@ -66,8 +66,8 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
     public Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after) =>
         FailureOf(HasRooms) is { } failure ? Task.FromException<RoomReply>(failure) : cluster.Room(room).Execute(command, id, after);
 
-    public Task<RoomStanding> StandingAsync(string room, string user, bool withState = false) =>
-        FailureOf(HasRooms) is { } failure ? Task.FromException<RoomStanding>(failure) : Task.FromResult(cluster.Room(room).StandingOf(user, withState));
+    public Task<MembershipStatus> MembershipAsync(string room, string user, bool withState = false) =>
+        FailureOf(HasRooms) is { } failure ? Task.FromException<MembershipStatus>(failure) : Task.FromResult(cluster.Room(room).StandingOf(user, withState));
 
     public void Follow(string key, IEntityListener listener)
     {

@@ -61,9 +61,9 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
             while (!cluster.IsHeldUp && _uncommitted.TryDequeue(out var next)) next();
     }
 
-    public RoomStanding StandingOf(string user, bool withState)
+    public MembershipStatus StandingOf(string user, bool withState)
     {
-        lock (_lock) return new RoomStanding(_room.JoinedSeq(user), Head, _members, withState ? _room.StateFor(user) : null) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
+        lock (_lock) return new MembershipStatus(_room.JoinedSeq(user), Head, _members, withState ? _room.StateFor(user) : null) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
     }
 
     public void Follow(IEntityListener listener)

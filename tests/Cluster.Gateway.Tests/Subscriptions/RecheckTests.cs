@@ -277,5 +277,5 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         return done.Task;
     }
 
-    private async Task<bool> IsInAsync(string key) => (await node.Get<IChatHost>().StandingAsync(key, _user)).JoinedSeq > 0;
+    private async Task<bool> IsInAsync(string key) => (await node.Get<IChatHost>().MembershipAsync(key, _user)).JoinedSeq > 0;
 }

@@ -12,10 +12,10 @@ public sealed class RoomRelayTests : IDisposable
 
     private readonly List<string> _faults = [];
     private readonly MemoryHost _host = new("node1", new MemoryCluster());
-    private readonly RoomRelayDriver _relays;
+    private readonly RoomRelays _relays;
     private long _said;
 
-    public RoomRelayTests() => _relays = new RoomRelayDriver(_host, _faults.Add);
+    public RoomRelayTests() => _relays = new RoomRelays(_host, _faults.Add);
 
     private MemoryRoom Room => _host.Cluster.Room("r");
 
@@ -141,9 +141,9 @@ public sealed class RoomRelayTests : IDisposable
 
     private Task SayAsync() => Room.Execute(_said++ == 0 ? new JoinCommand("ada") : new SayCommand("ada", "hi"), new CommandId(Client, _said), IRoomHost.Unordered);
 
-    private sealed class Follower : IRoomFollower
+    private sealed class Follower : IRoomSubscriber
     {
-        public Follower(RoomRelayDriver relays) => Relay = relays.Follow("r", this);
+        public Follower(RoomRelays relays) => Relay = relays.Follow("r", this);
 
         public RoomRelay Relay { get; }
 

@@ -92,5 +92,5 @@ public sealed class SubscriptionTests(SubscriptionNode node) : IClassFixture<Sub
     }
 
     private async Task<bool> IsInAsync(string user) =>
-        (await node.Get<IChatHost>().StandingAsync(ConferenceKey.Of(_room), user)).JoinedSeq > 0;
+        (await node.Get<IChatHost>().MembershipAsync(ConferenceKey.Of(_room), user)).JoinedSeq > 0;
 }

@@ -126,15 +126,15 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
 
     private async Task<TimeSpan> StoreAwayAsync()
     {
-        var before = await StandingAsync();
+        var before = await MembershipAsync();
         await arena.Store.StopAsync(immediate: true);
         await Task.Delay(options.Time);
         await arena.Store.StartAsync();
         var took = await ServedAsync(Stopwatch.GetTimestamp());
         await Task.Delay(ActorCluster.Membership.NodeTimes.Default.SilentAfter); // A wrong verdict would have come by then.
-        return await StandingAsync() is var after && after == before ? took : throw new InvalidOperationException($"Lives or shards have changed from {before} to {after}.");
+        return await MembershipAsync() is var after && after == before ? took : throw new InvalidOperationException($"Lives or shards have changed from {before} to {after}.");
 
-        async Task<string> StandingAsync() => $"{await LivesAsync()} {string.Join(' ', await RoomShardsAsync())}";
+        async Task<string> MembershipAsync() => $"{await LivesAsync()} {string.Join(' ', await RoomShardsAsync())}";
     }
 
     private Task<TimeSpan> SwitchoverAsync() => new Switchover(arena.Store, Limit).RunAsync(ServedAsync);

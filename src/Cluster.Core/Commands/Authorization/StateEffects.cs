@@ -21,7 +21,7 @@ internal sealed class StateEffects(IChatHost host)
         return (command, RoomKey.KindOf(room)) switch
         {
             (JoinCommand, RoomKind.Public or RoomKind.Conference)
-                when caller.Guest is null && (await host.StandingAsync(room, caller.User).ConfigureAwait(false)).Head == 0 =>
+                when caller.Guest is null && (await host.MembershipAsync(room, caller.User).ConfigureAwait(false)).Head == 0 =>
                 command.Effects | RoomEffects.Create,
             (CreateCommand, RoomKind.Direct) => command.Effects | RoomEffects.Join,
             (SayCommand, RoomKind.Direct) when !await HasBegunAsync(room, caller.User).ConfigureAwait(false) =>
@@ -34,7 +34,7 @@ internal sealed class StateEffects(IChatHost host)
     private async ValueTask<bool> HasBegunAsync(string conversation, string user)
     {
         if (_conversations.ContainsKey(conversation)) return true;
-        if ((await host.StandingAsync(conversation, user).ConfigureAwait(false)).Members == 0) return false;
+        if ((await host.MembershipAsync(conversation, user).ConfigureAwait(false)).Members == 0) return false;
         if (_conversations.Count >= ConversationsMax) _conversations.Clear();
         return _conversations[conversation] = true;
     }

@@ -14,7 +14,7 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
 
     public override async Task<Result<RoomAccess>> HandleAsync(RequestContext context)
     {
-        var standing = await context.Host.StandingAsync(Room!, context.Caller.User).WaitAsync(Patience).ConfigureAwait(false);
+        var standing = await context.Host.MembershipAsync(Room!, context.Caller.User).WaitAsync(Patience).ConfigureAwait(false);
         return Of(context.Caller, Room!, AlsoAfterTheEnd && standing.ReadsAfterEnd ? standing with { JoinedSeq = standing.Head } : standing);
     }
 
@@ -22,11 +22,11 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
     public static async Task<Rejection?> UnlessMemberOrAdminAsync(RequestContext context, string room)
     {
         if (context.Caller.IsTrusted) return null;
-        var standing = await context.Host.StandingAsync(room, context.Caller.User).ConfigureAwait(false);
+        var standing = await context.Host.MembershipAsync(room, context.Caller.User).ConfigureAwait(false);
         return context.Caller.IsAdmin && standing.Head > 0 ? null : Of(context.Caller, room, standing).Rejection;
     }
 
-    public static Result<RoomAccess> Of(Caller caller, string room, RoomStanding standing) =>
+    public static Result<RoomAccess> Of(Caller caller, string room, MembershipStatus standing) =>
         caller is { IsTrusted: true, ReadsAsUser: false } ? Result.Of(new RoomAccess(Since: 1, From: 1, standing.Head))
         : RoomAccess.Of(standing) is { IsMember: true } access ? Result.Of(access)
         : Rejections.Of(RoomRefusal.NotInRoom, room);

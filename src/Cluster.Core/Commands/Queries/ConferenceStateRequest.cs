@@ -8,7 +8,7 @@ internal sealed record ConferenceStateRequest(string Room) : Request<(Conference
 {
     public override async Task<Result<(ConferenceState State, long Head)>> HandleAsync(RequestContext context)
     {
-        var standing = await context.Host.StandingAsync(Room!, context.Caller.User, withState: true).ConfigureAwait(false);
+        var standing = await context.Host.MembershipAsync(Room!, context.Caller.User, withState: true).ConfigureAwait(false);
         return standing.Conference is { } state ? Result.Of((state, standing.Head)) : Rejections.Of(RoomRefusal.NotInRoom, Room!);
     }
 }

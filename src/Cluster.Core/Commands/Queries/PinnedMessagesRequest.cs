@@ -12,7 +12,7 @@ internal sealed record PinnedMessagesRequest(string Room, long Before = 0) : Req
     public override async Task<Result<MessagePage>> HandleAsync(RequestContext context)
     {
         var room = Room!;
-        var standing = await context.Host.StandingAsync(room, context.Caller.User, withState: true).ConfigureAwait(false);
+        var standing = await context.Host.MembershipAsync(room, context.Caller.User, withState: true).ConfigureAwait(false);
         var (access, denied) = AccessRequest.Of(context.Caller, room, standing);
         if (denied is not null) return denied;
 

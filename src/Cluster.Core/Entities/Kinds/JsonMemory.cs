@@ -70,9 +70,9 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         if (_withoutEvents.Find(call) is { } first) return new JsonTurn(first, []);
         var turn = _window.Find(call.Id, out var executed) switch
         {
-            CommandKnowledge.Repeat when executed.Mark == call.Fingerprint =>
+            CommandKnowledge.Retry when executed.Mark == call.Fingerprint =>
                 new JsonTurn(new JsonResult(executed.Seq), []) { IsRetry = true },
-            CommandKnowledge.Repeat => Failed("This idempotency key was used for another command. Give each command a key of its own."),
+            CommandKnowledge.Retry => Failed("This idempotency key was used for another command. Give each command a key of its own."),
             CommandKnowledge.TooOld => Failed(CommandWindow.TooOld(call.Id).Text),
             _ => Try(call, nowUnixMs),
         };

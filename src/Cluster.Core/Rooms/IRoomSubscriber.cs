@@ -3,7 +3,7 @@ using ActorCluster.Entities;
 namespace ActorCluster.Rooms;
 
 /// <summary>Somebody on this node who follows a room.</summary>
-internal interface IRoomFollower : IRelaySubscriber
+internal interface IRoomSubscriber : IRelaySubscriber
 {
     /// <summary>Whose connection it is; null for a program.</summary>
     string? User => null;
@@ -11,7 +11,9 @@ internal interface IRoomFollower : IRelaySubscriber
     /// <summary>It keeps its user in a conference while it lasts, but their stay does not come to depend on it.</summary>
     bool OnlyWatches => false;
 
-    /// <summary>The room has news, or its stream became readable. Called under no lock of the room; other followers wait behind it.</summary>
+    /// <summary>
+    /// The room has news, or its stream became readable. Called under no lock of the room; other subscribers wait behind it.
+    /// </summary>
     void RoomChanged(RoomRelay relay);
 
     void IRelaySubscriber.Changed(IEntityListener relay) => RoomChanged((RoomRelay)relay);

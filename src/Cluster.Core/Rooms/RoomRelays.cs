@@ -3,12 +3,12 @@ using ActorCluster.Entities;
 namespace ActorCluster.Rooms;
 
 /// <summary>The relays of all rooms that somebody on this node follows. Thread-safe.</summary>
-internal sealed class RoomRelayDriver : EntityRelays<RoomItem>
+internal sealed class RoomRelays : EntityRelays<RoomItem>
 {
     private readonly IRoomHost _host;
     private long _oldestUnixMs;
 
-    public RoomRelayDriver(IRoomHost host, Action<string> reportFault)
+    public RoomRelays(IRoomHost host, Action<string> reportFault)
         : base(host, reportFault)
     {
         _host = host;
@@ -21,7 +21,7 @@ internal sealed class RoomRelayDriver : EntityRelays<RoomItem>
     public long OldestUnixMs => Volatile.Read(ref _oldestUnixMs);
 
     /// <inheritdoc cref="EntityRelays{TItem}.Subscribe" />
-    public RoomRelay Follow(string room, IRoomFollower follower) => (RoomRelay)Subscribe(room, follower);
+    public RoomRelay Follow(string room, IRoomSubscriber subscriber) => (RoomRelay)Subscribe(room, subscriber);
 
     /// <summary>A page of a room's history: from memory if a relay has it, else from the journal.</summary>
     public override async Task<IReadOnlyList<RoomItem>?> PageAsync(string key, long after, int limit, long head)
@@ -35,7 +35,7 @@ internal sealed class RoomRelayDriver : EntityRelays<RoomItem>
     }
 
     public override async Task<StreamBounds> BoundsAsync(string key) =>
-        (await _host.StandingAsync(key, "").ConfigureAwait(false)).Bounds with { First = 1 };
+        (await _host.MembershipAsync(key, "").ConfigureAwait(false)).Bounds with { First = 1 };
 
     public override void Dispose()
     {
