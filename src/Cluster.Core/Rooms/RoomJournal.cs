@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Globalization;
-using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;

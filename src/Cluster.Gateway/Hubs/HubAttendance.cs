@@ -1,4 +1,3 @@
-using ActorCluster.Conferences;
 using ActorCluster.Entities;
 
 namespace ActorCluster.Gateway;

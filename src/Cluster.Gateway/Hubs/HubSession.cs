@@ -1,4 +1,3 @@
-using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 using Microsoft.AspNetCore.SignalR;
 

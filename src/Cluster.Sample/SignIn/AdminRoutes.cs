@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using ActorCluster.Commands;
-using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 using static Microsoft.AspNetCore.Http.StatusCodes;
 

@@ -1,5 +1,3 @@
-using ActorCluster.Entities;
-
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>An OpenID Connect provider that signs people in.</summary>

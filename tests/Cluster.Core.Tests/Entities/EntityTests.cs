@@ -7,7 +7,6 @@ using ActorCluster.Tests.Lifecycle;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
 using ActorCluster.Users;
-using Akka.Hosting;
 using Akka.Persistence.Query;
 using Akka.Streams;
 using Akka.Streams.Dsl;

@@ -1,5 +1,4 @@
 using ActorCluster.Persistence;
-using ActorCluster.Tests.Shared;
 using Akka.Actor;
 using Akka.Persistence;
 using Akka.Persistence.Journal;

@@ -1,7 +1,6 @@
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Sessions;
-using ActorCluster.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;

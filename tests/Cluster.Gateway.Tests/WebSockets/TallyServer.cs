@@ -4,7 +4,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
-using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;

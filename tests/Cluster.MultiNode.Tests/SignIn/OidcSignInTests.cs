@@ -1,6 +1,5 @@
 using System.Net;
 using System.Security.Claims;
-using ActorCluster.Entities;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Sample.SignIn;
 

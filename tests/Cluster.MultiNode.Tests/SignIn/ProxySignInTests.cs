@@ -1,5 +1,4 @@
 using System.Net;
-using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Sample.SignIn;
