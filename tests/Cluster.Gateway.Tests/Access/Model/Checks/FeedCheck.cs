@@ -30,12 +30,16 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
         }
     }
 
-    /// <summary>Checks what has come so far. Until an erasure is done, its own events may name the reactions that they take back.</summary>
-    public void Drain(bool duringErasure = false)
+    /// <summary>Checks what has come so far.</summary>
+    /// <param name="erased">
+    /// The user whose erasure has just run. Meanwhile their messages may have lost their content already, and the erasure's own events may
+    /// name the reactions that they take back.
+    /// </param>
+    public void Drain(string? erased = null)
     {
         foreach (var room in world.Rooms)
         {
-            while (feed.Of(room.Label).Take() is { } signal) Check(room, signal, duringErasure);
+            while (feed.Of(room.Label).Take() is { } signal) Check(room, signal, erased);
         }
     }
 
@@ -63,7 +67,7 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
             ? $"{offline} has missed {room.Label} #{missed.Seq}"
         : null;
 
-    private void Check(RoomModel room, Signal signal, bool duringErasure = false)
+    private void Check(RoomModel room, Signal signal, string? erased = null)
     {
         var seq = (long)signal.Data["seq"]!;
         if (room.Log.ElementAtOrDefault((int)seq - 1) is not { } entry)
@@ -75,8 +79,8 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
         var subject = $"{room.Label} #{seq}";
         var content = entry.Of ?? entry;
         var shown = new Facts().Allow(Facts.Shows(subject, [entry.Title, .. content.Content, .. content.FormerContent]));
-        if (entry is { IsMessage: true, LastEdit: null }) shown.Require(Facts.Shows(subject, entry.Content));
-        if (entry.Kind == "message" || (duringErasure && entry.Kind == Entry.Unknown)) shown.AllowAny($"{subject} has ");
+        if (entry is { IsMessage: true, LastEdit: null } && entry.User != erased) shown.Require(Facts.Shows(subject, entry.Content));
+        if (entry.Kind == "message" || (erased is not null && entry.Kind == Entry.Unknown)) shown.AllowAny($"{subject} has ");
         if (entry.Emoji.Length > 0) shown.Require($"{subject} has {entry.Emoji} of {entry.User}");
 
         // A handler's entry has one kind for all that only conferences have.

@@ -59,7 +59,7 @@ internal sealed class UserDataSteps(
         Scene.Findings.Trace.Add($"erasure of {user}");
         await Data.EraseAsync(user).WaitAsync(6 * ModelRun.Patience);
         foreach (var room in World.Rooms) room.GrowTo(await Scene.Application.HeadAsync(room));
-        Scene.Feed.Drain(duringErasure: true);
+        Scene.Feed.Drain(erased: user);
         foreach (var open in Scene.Subscriptions)
         {
             open.UncheckedUpTo = open.Room.Head;
