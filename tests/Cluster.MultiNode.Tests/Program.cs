@@ -1,4 +1,5 @@
 using ActorCluster.MultiNode.Tests.Nemesis;
+using ActorCluster.MultiNode.Tests.Nemesis.Auctions;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Tests.Shared;
 
@@ -8,6 +9,7 @@ return args switch
     ["nemesis", .. var rest] => await NemesisCommand.RunAsync(rest),
     _ when args.Contains($"{BlockingServer.Flag}=true") => await BlockingServer.RunAsync(args),
     _ when args.Contains($"{HubServer.Flag}=true") => await HubServer.RunAsync(args),
+    _ when args.Contains(AuctionServer.Flag) => await AuctionServer.RunAsync(args),
     _ when args.Any(arg => arg.StartsWith($"--{StockServer.Downing}=", StringComparison.Ordinal)) => await StockServer.RunAsync(args),
     ["--urls", ..] => await LossyServer.RunAsync(args),
     _ => await TestRunner.RunAsync(args),

@@ -36,7 +36,12 @@ internal sealed class FeedWitness : IDisposable
     {
         var heads = await StoreSession.On(store).ReadAsync(
             row => (Room: row.GetString(0), Seq: row.GetInt64(1)),
-            "SELECT persistence_id, max(sequence_number) FROM ac_journal WHERE strpos(persistence_id, chr(1)) = 0 GROUP BY 1");
+            """
+            SELECT persistence_id, max(sequence_number)
+            FROM ac_journal
+            WHERE strpos(persistence_id, chr(1)) = 0 AND NOT starts_with(persistence_id, 'entity/')
+            GROUP BY 1
+            """);
         for (var since = Stopwatch.StartNew(); since.Elapsed < within && Behind().Count > 0;) await Task.Delay(100);
         lock (_heads) return [.. _findings.Take(10), .. Behind()];
 

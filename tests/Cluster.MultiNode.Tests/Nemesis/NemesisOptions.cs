@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorCluster.MultiNode.Tests.Nemesis.Auctions;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
@@ -28,6 +29,9 @@ internal sealed record NemesisOptions
 
     /// <summary>One of <see cref="Scenarios"/> in place of mixed faults; <see cref="Time"/> is how long the store is away in it.</summary>
     public string? Scenario { get; init; }
+
+    /// <summary>Auctions run beside the chat, under mixed faults, on <see cref="AuctionServer"/> in place of the sample.</summary>
+    public bool HasAuctions { get; init; }
 
     /// <summary>Of the scenario.</summary>
     public int Runs { get; init; } = 1;
@@ -71,9 +75,12 @@ internal sealed record NemesisOptions
                 "--runs" => options with { Runs = Number(1, 1_000) },
                 "--set" => options with { Settings = [.. options.Settings, $"--{Next()}"] },
                 "--before" => options with { Before = File.Exists(Next()) ? Path.GetFullPath(arguments[i]) : throw new FormatException($"--before: there is no file '{arguments[i]}'.") },
-                "--scenario" => options with
+                "--scenario" => Next() switch
                 {
-                    Scenario = Scenarios.All.ContainsKey(Next()) ? arguments[i] : throw new FormatException($"--scenario is '{arguments[i]}'; give one of {string.Join(", ", Scenarios.All.Keys)}."),
+                    AuctionHouse.Scenario => options with { HasAuctions = true },
+                    var name when Scenarios.All.ContainsKey(name) => options with { Scenario = name },
+                    var name => throw new FormatException(
+                        $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, {AuctionHouse.Scenario}."),
                 },
                 "--existing-cluster" => options with
                 {
@@ -94,6 +101,8 @@ internal sealed record NemesisOptions
                 : throw new FormatException($"{arguments[i - 1]} is '{arguments[i]}'; give {least} to {most}.");
         }
         if (options is { Scenario: Switchover.Name, ExistingCluster: not null }) throw new FormatException("The scenario switchover needs the sample server.");
+        if (options is { HasAuctions: true } and not { Before: null, ExistingCluster: null })
+            throw new FormatException("The scenario auctions has its own server, so it takes neither --before nor --existing-cluster.");
         return options is { Before: not null, Scenario: not null } and not { Scenario: "rolling", Runs: 1 }
             ? throw new FormatException("--before goes with mixed faults, or with one run of the scenario rolling.")
             : options;

@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorCluster.MultiNode.Tests.Nemesis.Auctions;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
@@ -58,6 +59,9 @@ internal sealed record NemesisReport
 
     /// <summary>Messages and hands that the conference has acknowledged.</summary>
     public int InConference { get; init; }
+
+    /// <summary>Null in a run without auctions.</summary>
+    public AuctionReport? Auctions { get; init; }
 
     /// <summary>Of a scenario: how long users waited in each run, ascending.</summary>
     public IReadOnlyList<long>? ServedMs { get; init; }

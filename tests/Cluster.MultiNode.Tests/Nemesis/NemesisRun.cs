@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using ActorCluster.Demo;
 using ActorCluster.Demo.Checking;
+using ActorCluster.MultiNode.Tests.Nemesis.Auctions;
 using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
@@ -43,6 +44,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         var report = await run.RunAsync();
         await NemesisJson.SaveAsync(folder, report);
         foreach (var finding in report.Findings) await Console.Error.WriteLineAsync($"nemesis: {finding}");
+        if (report.Auctions is not null) Console.WriteLine(report.Auctions);
         Console.WriteLine(options.Json
             ? NemesisJson.OneLine(report)
             : string.Create(CultureInfo.InvariantCulture, $"{report.Faults} faults in {report.Seconds:0} s (seed {report.Seed}): {report.Acknowledged} of {report.Sent} messages acknowledged, {report.Lost} lost, {report.Duplicates} duplicates, {report.OutOfOrder} out of order, longest recovery {report.MaxRecoveryMs} ms, {report.FeedEvents} events in the feed, {report.Violations} violations."));
@@ -91,6 +93,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         {
             string[] more = [$"--Sample:Beacon={sink.Path}", .. options.HasFeed ? FeedWitness.Settings : [], .. options.Settings];
             if (options.Scenario == Switchover.Name) more = [.. more, $"--Cluster:Store:Postgres={store.BehindOneName()}"];
+            if (options.HasAuctions) more = [.. more, AuctionServer.Flag];
             if (options.ExistingCluster is null) return NodeAt(i, folder, network[i], clocks, more);
             var seeds = string.Join(',', Enumerable.Range(0, options.Nodes).Select(seed => network[seed].Link));
             return NodeAt(i, folder, network[i], clocks, [$"--{StockServer.Downing}={options.ExistingCluster}", $"--Stock:Seeds={seeds}", .. more], isStock: true);
@@ -111,7 +114,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         ];
         return new SampleNode(name, place.Clients, 0, Path.Combine(folder, $"{name}.log"), arguments, [.. place.Within, .. clocks.Within(name)])
         {
-            Release = isStock ? typeof(StockServer).Assembly.Location : SampleNode.Assembly,
+            Release = isStock || more.Contains(AuctionServer.Flag) ? typeof(StockServer).Assembly.Location : SampleNode.Assembly,
         };
     }
 
@@ -120,8 +123,9 @@ internal sealed class NemesisRun : IAsyncDisposable
         List<Uri> hosts = [.. Arena.Nodes.Select(n => n.Clients)];
         await using var crowd = await Crowd.GatherAsync(hosts, _options.Users, _options.Pause);
         var attendees = await Attendees.GatherAsync(hosts, crowd.Errors);
+        using var auctions = _options.HasAuctions ? new AuctionHouse(hosts) : null;
         await using (attendees) await (_options.Scenario is { } scenario ? PlayAsync(scenario, crowd) : DisturbAsync(crowd));
-        return await JudgeAsync(crowd, attendees);
+        return await JudgeAsync(crowd, attendees, auctions);
     }
 
     private async Task PlayAsync(string scenario, Crowd crowd)
@@ -220,12 +224,15 @@ internal sealed class NemesisRun : IAsyncDisposable
             Violate(string.Create(CultureInfo.InvariantCulture, $"{node.Name} was ready only {took.TotalSeconds:0.0} s after '{what}' healed."));
     }
 
-    private async Task<NemesisReport> JudgeAsync(Crowd crowd, Attendees attendees)
+    private async Task<NemesisReport> JudgeAsync(Crowd crowd, Attendees attendees, AuctionHouse? auctions)
     {
         if (!await crowd.StopTalkingAsync(RecoveryMax)) Violate($"Commands were not answered at the end: {crowd.Describe(0)}");
         await using (var admin = await Arena.Store.OpenAsync())
             if (!await crowd.ReachAsync(JournalReader.ReadHeads(admin), RecoveryMax)) Violate("Somebody was not delivered all there is at the end.");
         await crowd.DisposeAsync();
+        AuctionReport? sold;
+        await using (var admin = await Arena.Store.OpenAsync())
+            sold = auctions is null ? null : await auctions.JudgeAsync(admin, RecoveryMax, Violate);
         await using (var admin = await Arena.Store.OpenAsync())
             foreach (var finding in _options.HasFeed ? await _feed.JudgeAsync(admin, ReadyMax) : []) Violate(finding);
         foreach (var node in Arena.Nodes.Reverse())
@@ -264,6 +271,7 @@ internal sealed class NemesisRun : IAsyncDisposable
             LongestWaitMs = (long)crowd.LongestWait.TotalMilliseconds,
             ClientErrors = crowd.Errors.Count,
             InConference = attendees.Acknowledged,
+            Auctions = sold,
             ServedMs = _served.Count > 0 ? [.. _served.Order()] : null,
             Terms = _sink.Order.Terms,
             Effects = _sink.Order.Effects,

@@ -28,7 +28,7 @@ internal static class StoreFaults
             var (isRefused, members) = (node.Process is { HasExited: true, ExitCode: 78 }, await node.MembersUpAsync());
             await node.KillAsync();
             await drop();
-            if (!isRefused && (members != node.Name || arena.Nodes.Any(live => live.Release == SampleNode.Assembly)))
+            if (!isRefused && (members != node.Name || arena.Nodes.Any(live => live.Release != arena.Before)))
                 throw new InvalidOperationException($"The node on the copy ran, with the members '{members}'.");
         };
     }
@@ -37,9 +37,9 @@ internal static class StoreFaults
     public static async Task<Func<Task>> MaintenanceAtStartAsync(Arena arena, int node)
     {
         await arena.StopAsync(node);
-        var isMigrated = arena.Nodes.Any(one => one.Release == SampleNode.Assembly);
+        var isMigrated = arena.Nodes.Any(one => one.Release != arena.Before);
         var end = await arena.Store.HoldAsync("ANALYZE");
-        arena.Nodes[node].Release = SampleNode.Assembly;
+        if (arena.Nodes[node].Release == arena.Before) arena.Nodes[node].Release = SampleNode.Assembly;
         await arena.StartAsync(node);
         return async () =>
         {

@@ -1,16 +1,11 @@
 using System.Globalization;
-using System.Security.Claims;
-using ActorCluster.Gateway;
 using ActorCluster.Hosting;
-using ActorCluster.Sample;
 using Akka.Cluster.Hosting;
 using Akka.Cluster.Hosting.SBR;
 using Akka.Hosting;
 using Akka.Persistence.Sql.Hosting;
 using Akka.Remote.Hosting;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.MultiNode.Tests.Nodes;
 
@@ -21,30 +16,7 @@ internal static class StockServer
     public const string Downing = "Stock:Downing";
 
     public static Task<int> RunAsync(string[] arguments) => ClusterHost.RunAsync(arguments, given =>
-    {
-        var builder = WebApplication.CreateSlimBuilder(["--hostBuilder:reloadConfigOnChange=false", .. given]);
-        builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning).AddSimpleConsole(console =>
-        {
-            console.SingleLine = true;
-            console.TimestampFormat = "HH:mm:ss.fff ";
-        });
-        builder.Services.AddClusterGateway();
-        builder.Services.AddAkka("shop", akka => WithOwnCluster(akka, builder.Configuration)
-            .WithClusterStore(builder.Configuration.GetSection("Cluster"))
-            .WithChatRooms().WithPresence().WithConferences().WithController<Beacon>());
-
-        var app = builder.Build();
-        app.UseWebSockets();
-        app.Use((context, next) =>
-        {
-            context.User = new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.Name, $"{context.Request.Query["user"]}")], "query"));
-            return next(context);
-        });
-        app.MapClusterGateway("/ws");
-        app.MapClusterHealth();
-        app.MapClusterStatus();
-        return app;
-    });
+        ChatServer.Build(given, "shop", (akka, settings) => WithOwnCluster(akka, settings).WithClusterStore(settings.GetSection("Cluster"))));
 
     private static AkkaConfigurationBuilder WithOwnCluster(AkkaConfigurationBuilder akka, IConfiguration settings)
     {
