@@ -1,4 +1,3 @@
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.SignalR;
 
 namespace ActorCluster.Gateway;
