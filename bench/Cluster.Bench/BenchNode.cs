@@ -1,5 +1,7 @@
 using ActorCluster.Admin;
+using ActorCluster.Bench.Rows;
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Membership;
@@ -33,13 +35,18 @@ internal sealed class BenchNode : IAsyncDisposable
     /// <inheritdoc cref="Rooms" />
     public IUserData Users => _host.Services.GetRequiredService<IUserData>();
 
+    /// <inheritdoc cref="Rooms" />
+    public IEntities<Account, Deposit, Deposited> Accounts => _host.Services.GetRequiredService<IEntities<Account, Deposit, Deposited>>();
+
+    public ClusterStatus XStatus => _host.Services.GetRequiredService<IGatewayNode>().Status();
+
     public StoreAddress Store => _host.Services.GetRequiredService<NodeState>().Store;
 
     /// <summary>It is a member when this returns.</summary>
     /// <param name="name">Of the node.</param>
     /// <param name="folder">For its data.</param>
     /// <param name="postgres">Connection string; null: an SQLite file in the folder.</param>
-    /// <param name="settings">As on a command line; with <see cref="Rows.BenchJob.Wanted"/> it runs jobs.</param>
+    /// <param name="settings">As on a command line; with <see cref="BenchJob.Wanted"/> it runs jobs.</param>
     public static async Task<BenchNode> StartAsync(string name, string folder, string? postgres, params string[] settings)
     {
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
@@ -68,9 +75,10 @@ internal sealed class BenchNode : IAsyncDisposable
         return new BenchNode(host);
 
         AkkaConfigurationBuilder WithWork(AkkaConfigurationBuilder akka) =>
-            settings.Contains(Rows.BenchJob.Wanted) ? akka.WithJob<Rows.BenchJob>(Rows.BenchJob.Kind)
-            : settings.Contains(Rows.Feeds.Wanted) ? akka.WithFeedHandler<Rows.Feeds.Handler>("bench")
-            : settings.Contains(Rows.SlowFeeds.Wanted) ? akka.WithFeedHandler<Rows.SlowFeeds.Handler>("bench")
+            settings.Contains(BenchJob.Wanted) ? akka.WithJob<BenchJob>(BenchJob.Kind)
+            : settings.Contains(Feeds.Wanted) ? akka.WithFeedHandler<Feeds.Handler>("bench")
+            : settings.Contains(SlowFeeds.Wanted) ? akka.WithFeedHandler<SlowFeeds.Handler>("bench")
+            : settings.Contains(EntityCommands.Wanted) ? akka.WithEntities("account", new AccountRules())
             : akka;
     }
 

@@ -12,6 +12,8 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["journal-postgres"] = Journals.PostgresAsync,
     ["feed"] = Feeds.RunAsync,
     ["feed-slow"] = SlowFeeds.RunAsync,
+    ["entities"] = EntityCommands.SqliteAsync,
+    ["entities-postgres"] = EntityCommands.PostgresAsync,
     ["chat"] = Chats.SqliteAsync,
     ["chat-postgres"] = Chats.PostgresAsync,
     ["overload"] = Overloads.RunAsync,
@@ -54,6 +56,9 @@ switch (args)
         return 0;
     case [WebNode.BackplaneCommand, var link, var seed]:
         await WebNode.ServeOnClusterAsync(int.Parse(link, CultureInfo.InvariantCulture), int.Parse(seed, CultureInfo.InvariantCulture));
+        return 0;
+    case [StockAccounts.Command, var seed, var connectionString, var schema]:
+        await StockAccounts.ServeAsync(seed, connectionString, schema);
         return 0;
     case [PlainPresence.Command]:
         await PlainPresence.ServeAsync();

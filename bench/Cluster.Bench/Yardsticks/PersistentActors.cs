@@ -30,11 +30,14 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
         return Start(JournalSetup.Setup(store), JournalSetup.Config(store));
     }
 
+    public static PersistentActors OnStockPlugins(StoreAddress store) => Start(ActorSystemSetup.Empty, PrepareStock(store));
+
     /// <summary>
-    /// Its own tables and defaults, with what its documentation advises: an exact provider name, one writer on SQLite, and
-    /// larger batches for a local database. On SQLite it also gets WAL mode and reads that take no write lock, as ours do.
+    /// Prepares the database, and returns the stock plugins' settings.
+    /// They have their own tables and defaults, with what their documentation advises: an exact provider name, one writer on SQLite, and
+    /// larger batches for a local database. On SQLite they also get WAL mode and reads that take no write lock, as ours do.
     /// </summary>
-    public static PersistentActors OnStockPlugins(StoreAddress store)
+    public static Config PrepareStock(StoreAddress store)
     {
         Prepare(store, []);
         var shared = $"""
@@ -58,7 +61,7 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
               }
             }
             """);
-        return Start(ActorSystemSetup.Empty, config.WithFallback(SqlPersistence.DefaultConfiguration));
+        return config.WithFallback(SqlPersistence.DefaultConfiguration);
     }
 
     public async Task StartWritersAsync(int count)
