@@ -1,6 +1,7 @@
 // Chats in real browsers, through servers that run.sh has built from the packages.
 //   node pages.mjs readme <first node's URL> <its process id>
 //   node pages.mjs shop <URL>
+//   node pages.mjs auction <URL>
 //   node pages.mjs online <first node's URL> <second node's process id> <its URL>
 
 import assert from 'node:assert/strict';
@@ -51,6 +52,23 @@ const scenarios = {
     const stranger = await browser.newPage();
     await stranger.goto(`${url}/?user=nobody`);
     await stranger.getByText('You are not signed in.').waitFor();
+  },
+
+  async auction() {
+    const [ann, bob] = [await open('?user=<i>ann'), await open('?user=bob')];
+    const bid = async (page, amount) => {
+      await page.getByLabel('Your bid').fill(amount);
+      await page.getByRole('button', { name: 'Bid', exact: true }).click();
+    };
+    assert.equal(await client(bob, own => own.entity('lot', 'clock').send('close').catch(error => error.code)), 'NotAllowed');
+    await bid(ann, '120');
+    await say(ann, 'It is mine.');
+    await sees(bob, 'It is mine.');
+
+    await bob.getByText('Sold to').waitFor();
+    await bid(bob, '130');
+    await bob.getByText('The lot is sold.').waitFor();
+    assert.deepEqual(await bob.locator('main > ul > li').allTextContents(), ['Sold to <i>ann for 120 €', '<i>ann bids 120 €']);
   },
 
   async online() {

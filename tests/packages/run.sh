@@ -68,13 +68,13 @@ project readers/Manual "$(ours Gateway SignalR)
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/build/package/README.md" >readers/Manual/Program.cs
 awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
-  "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences}.md
-for example in existing-cluster moderation shop signalr; do
+  "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities}.md
+for example in auction existing-cluster moderation shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
 done
 
 # A project that does not build fails its own check, which finds no assembly.
-solution readers readers/*/*.csproj FromProjects/*.csproj
+solution readers readers/*/*.csproj readers/auction/*/*.csproj FromProjects/*.csproj
 build readers.slnx -p:ShouldUnsetParentConfigurationAndPlatform=false -clp:ErrorsOnly >build 2>&1 || cat build >&2
 out=bin/Release/net10.0
 # The programs below run for seconds, so profiling themselves and spinning would only take the cores from each other.
@@ -153,6 +153,12 @@ shop() {
     in_browser shop "$one" && ! grep -a eyJ log.one && stop $first
 }
 
+auction() {
+  reserve_ports && serve Site one "$one" --SoldAfter 00:00:01 && first=$! || return
+  said=$(timeout 90 dotnet test ../Tests/$out/Tests.dll 2>&1) && [[ $said =~ Passed:\ +2, ]] || { echo "$said"; return 1; }
+  answers '"ready"' "$one/health/ready" && in_browser auction "$one" && stop $first
+}
+
 # The commands of its README, as they stand.
 moderation() {
   reserve_ports && serve Moderation one "$one" --Cluster:Webhooks:archive:Url "$one/webhook" && first=$! || return
@@ -222,6 +228,7 @@ mkdir readers/net8
 check from_packages readers/FromPackages "the README's server failed from the packages."
 check existing_cluster readers/existing-cluster "examples/existing-cluster failed."
 check signalr readers/signalr "examples/signalr failed, or its package depends on more than Akka.Cluster and Akka.Hosting."
+check auction readers/auction/Site "examples/auction or its tests failed."
 check shop readers/shop "examples/shop failed."
 check on_net8 readers/net8 "on .NET 8, a package neither works nor says that it needs .NET 10."
 check moderation readers/moderation "examples/moderation failed."
