@@ -62,8 +62,8 @@ project readers/Manual "$(ours Gateway SignalR)
   <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
   $(printf '<PackageReference Include="Microsoft.%s" Version="10.0.15" />' AspNetCore.{Mvc.Testing,OpenApi})
   <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
-  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Entities,Feed,Gateway,Hosting,Jobs,Presence,SignalR,Users} \
-    Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence.Sql.Hosting,Remote.Hosting} \
+  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Entities,Feed,Gateway,Hosting,Jobs,Persistence,Presence,SignalR,Users} \
+    Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \
     Microsoft.{AspNetCore.Mvc.Testing,AspNetCore.SignalR,EntityFrameworkCore} System.Security.Claims System.Text.Json{,.Serialization})
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/build/package/README.md" >readers/Manual/Program.cs

@@ -18,6 +18,9 @@ internal abstract class EntityActor : PersistentActor
     /// <summary>Bounds its unanswered requests, and the messages that wait for its recovery.</summary>
     public const int PendingMax = 16_384;
 
+    /// <summary>Longer than the snapshot store takes to report a failure.</summary>
+    private static readonly TimeSpan s_snapshotSavedWithin = TimeSpan.FromSeconds(30);
+
     private readonly EntitySetup _setup;
     private readonly IEntityMemory _memory;
     private readonly PendingReplies _replies;
@@ -317,7 +320,7 @@ internal abstract class EntityActor : PersistentActor
         {
             _dueSnapshot = null;
             SnapshotSeq = seq;
-            if (due.Content is not null) SaveSnapshot(due.Content);
+            if (due.Content is not null) Save(due.Content);
         }
 
         if (seq == _writingUpTo) EndTurn();
@@ -387,12 +390,18 @@ internal abstract class EntityActor : PersistentActor
         if (_state == EntityState.Passivating && SnapshotRule.IsWorthwhile(_memory.Head - SnapshotSeq, _memory.Size)
             && _memory.Save(NowUnixMs) is { } content)
         {
-            // The hand-over does not wait for it. If it is not saved, the next owner replays more.
-            var metadata = new SnapshotMetadata(PersistenceId, LastSequenceNr, _setup.Time.GetUtcNow().UtcDateTime);
-            SnapshotStore.Tell(new SaveSnapshot(metadata, content), ActorRefs.Nobody);
+            Save(content); // The hand-over does not wait for it. If it fails, the next owner replays more.
         }
 
         Context.Stop(Self);
+    }
+
+    /// <summary>The store's own reply would be logged as a dead letter if the actor stops first.</summary>
+    private void Save(IReplacesOlder content)
+    {
+        var metadata = new SnapshotMetadata(PersistenceId, LastSequenceNr, _setup.Time.GetUtcNow().UtcDateTime);
+        SnapshotStore.Ask<object>(new SaveSnapshot(metadata, content), s_snapshotSavedWithin).PipeTo(
+            Self, Self, reply => new SnapshotSaved(reply is SaveSnapshotSuccess ? metadata.SequenceNr : 0), _ => new SnapshotSaved(0));
     }
 
     private void RejectStashed(EntityFailure why)

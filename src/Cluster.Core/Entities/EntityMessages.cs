@@ -119,6 +119,9 @@ internal sealed record EntityEvents(string Key, IReadOnlyList<EntityItem> Items)
 /// <summary>Something that an entity passes on to its subscribers and does not store. It may get lost.</summary>
 internal interface IEntitySignal : IEntityMessage;
 
+/// <summary>Tells an entity's actor that its snapshot of this event is committed; 0 if that is not known.</summary>
+internal sealed record SnapshotSaved(long Seq) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
+
 /// <summary>Stops an entity once its events are written. A poison pill would overtake the messages that wait.</summary>
 internal sealed class StopEntity : INoSerializationVerificationNeeded, IDeadLetterSuppression
 {

@@ -57,11 +57,11 @@ internal abstract class RoomActor : EntityActor
             case RoomTyping typing when _memory.MayType(typing.User):
                 Outbox.Broadcast(typing);
                 break;
-            case SaveSnapshotSuccess { Metadata.SequenceNr: var seq } when seq / SnapshotRule.TailMax > _retiredAt / SnapshotRule.TailMax:
+            case SnapshotSaved(var seq) when seq / SnapshotRule.TailMax > _retiredAt / SnapshotRule.TailMax:
                 Retire(seq);
                 break;
             case Retired { UpTo: > 0 } retired:
-                DeleteMessages(retired.UpTo);
+                Journal.Tell(new DeleteMessagesTo(PersistenceId, retired.UpTo, ActorRefs.Nobody)); // A reply could be a dead letter.
                 break;
             default:
                 base.Serve(message, sender);

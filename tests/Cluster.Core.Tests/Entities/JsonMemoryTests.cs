@@ -110,6 +110,22 @@ public sealed class JsonMemoryTests
     }
 
     [Fact]
+    public void Timers_of_the_same_time_all_fire_if_their_commands_differ()
+    {
+        var kind = new EntityKind<int[], Release, Release>("hold", new Holds(), new EntityOptions().Json);
+        var memory = kind.NewMemory(kind.KeyOf("h"));
+        memory.Replay(new JsonEvent(kind.Events.Write(new Release(0)).Written, Now, null), 1);
+
+        for (var i = 0; i < 10 && memory.TimerDue != 0; i++) memory.Fire(Now);
+
+        Assert.Equal(4, memory.Head);
+        Assert.Empty(kind.ReadState(memory.Query(withState: true).State!));
+    }
+
+    [Fact]
+    public void Text_outside_ASCII_takes_its_bytes_in_UTF8() => Assert.Null(Take(new Misbehave(new string('ж', 16_000))).Result.Error);
+
+    [Fact]
     public void An_event_of_an_older_version_is_upgraded_and_an_unknown_one_is_named()
     {
         _memory.Replay(new JsonEvent(new NamedJson("paid-euros", """{"euros":3}"""u8.ToArray()), Now, null), 1);
@@ -193,4 +209,19 @@ public sealed class JsonMemoryTests
     }
 
     private sealed record Moved((int X, int Y) To);
+
+    private sealed record Release(int Seat);
+
+    /// <summary>The first event holds three seats, which all expire at the same time.</summary>
+    private sealed class Holds : IEntityRules<int[], Release, Release>
+    {
+        public int[] Initial => [];
+
+        public Decision<Release> Decide(int[] state, Release command, CommandContext context) => command;
+
+        public int[] Apply(int[] state, Release happened) => happened.Seat == 0 ? [1, 2, 3] : [.. state.Except([happened.Seat])];
+
+        public EntityTimer<Release>? TimerOf(int[] state) =>
+            state is [var first, ..] ? new(DateTimeOffset.FromUnixTimeMilliseconds(Now), new Release(first)) : null;
+    }
 }

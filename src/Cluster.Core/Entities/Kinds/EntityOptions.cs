@@ -1,3 +1,4 @@
+using System.Text.Encodings.Web;
 using System.Text.Json;
 
 namespace ActorCluster.Entities;
@@ -12,5 +13,9 @@ public sealed class EntityOptions
     public string? Role { get; set; }
 
     /// <summary>For states, commands and events. By default it has public properties and fields, in camel case.</summary>
-    public JsonSerializerOptions Json { get; set; } = new(JsonSerializerDefaults.Web) { IncludeFields = true };
+    public JsonSerializerOptions Json { get; set; } = new(JsonSerializerDefaults.Web)
+    {
+        IncludeFields = true,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, // Else text outside ASCII would take six bytes a character.
+    };
 }

@@ -30,8 +30,8 @@ public interface IEntityRules<TState, TCommand, TEvent>
     TState Apply(TState state, TEvent happened);
 
     /// <summary>
-    /// The command that an entity in this state sends itself, and when; null for none. It takes effect once for each time, also if the
-    /// entity is unloaded or its node has died, and before any command that arrives after that time.
+    /// The command that an entity in this state sends itself, and when; null for none. It fires once for as long as time and command
+    /// stay the same: also if the entity is unloaded or its node has died, and before any command that arrives after that time.
     /// </summary>
     EntityTimer<TCommand>? TimerOf(TState state) => null;
 

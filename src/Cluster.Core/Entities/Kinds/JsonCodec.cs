@@ -46,6 +46,10 @@ internal sealed class JsonCodec<T>
         return (new NamedJson(name, json), (T)readBack);
     }
 
+    /// <summary>Compares by JSON, since a class or a list has no value equality.</summary>
+    public bool AreSame(T one, T other) => one.GetType() == other.GetType()
+        && JsonSerializer.Serialize(one, one.GetType(), _options) == JsonSerializer.Serialize(other, other.GetType(), _options);
+
     /// <summary>Null if no type has that name.</summary>
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>
     public T? Read(NamedJson named) =>

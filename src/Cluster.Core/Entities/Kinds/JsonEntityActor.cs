@@ -91,6 +91,7 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
             Log.Warning(turn.Cause, "{0} could not carry out a command, and has stored nothing of it: {1}", Description, turn.Result.Error);
         }
 
+        if (turn.Events.Count == 0 && _memory.TimerDue != _rowDue) _rowDue = Unknown; // The poller may delete the row.
         for (var i = 0; i < turn.Events.Count; i++)
         {
             var stored = turn.Events[i];

@@ -190,12 +190,12 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
         (var json, state) = kind.WriteState(state);
         var timer = kind.Rules.TimerOf(state);
-        var fired = call is null ? DueOf(_timer) : _timerFired;
+        var hasFired = (call is null || _timerFired != 0) && IsCurrent(timer);
         rows[^1] = rows[^1] with
         {
             Command = call?.Id ?? default,
             Fingerprint = call?.Fingerprint ?? 0,
-            TimerFired = fired == DueOf(timer) ? fired : 0,
+            TimerFired = hasFired ? DueOf(timer) : 0,
         };
 
         _state = state;
@@ -204,6 +204,10 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         foreach (var row in rows) Note(row);
         return new JsonTurn(new JsonResult(Head), rows);
     }
+
+    /// <summary>Several things may be due at the same time, so the command counts too.</summary>
+    private bool IsCurrent(EntityTimer<TCommand>? timer) =>
+        timer is not null && DueOf(timer) == DueOf(_timer) && kind.Commands.AreSame(timer.Command, _timer!.Command);
 
     private TState Apply(TState state, TEvent happened) =>
         kind.Rules.Apply(state, happened) ?? throw new InvalidDataException("Apply has returned null.");
