@@ -38,8 +38,6 @@ internal sealed class BenchNode : IAsyncDisposable
     /// <inheritdoc cref="Rooms" />
     public IEntities<Account, Deposit, Deposited> Accounts => _host.Services.GetRequiredService<IEntities<Account, Deposit, Deposited>>();
 
-    public ClusterStatus XStatus => _host.Services.GetRequiredService<IGatewayNode>().Status();
-
     public StoreAddress Store => _host.Services.GetRequiredService<NodeState>().Store;
 
     /// <summary>It is a member when this returns.</summary>

@@ -34,10 +34,8 @@ internal static class EntityCommands
 
             var accounts = node.Accounts;
             var ours = new Side(options, [.. peers.Select(peer => peer.Id)], DepositAsync, ReadAsync);
-            var figure = await MeasureAsync(name, options, ours, new Side(options, stock.Processes, stock.DepositAsync, stock.ReadAsync)).ConfigureAwait(false);
-            _ = node.XStatus; await Task.Delay(1500);
-            Console.Error.WriteLine("XX " + string.Join(' ', node.XStatus.Shards) + " " + await stock.XStats());
-            return figure;
+            var theirs = new Side(options, stock.Processes, stock.DepositAsync, stock.ReadAsync);
+            return await MeasureAsync(name, options, ours, theirs).ConfigureAwait(false);
 
             Task<EntityReply> DepositAsync(string id, int amount) => accounts.SendAsync(id, new Deposit(amount));
 

@@ -70,8 +70,6 @@ internal sealed class StockAccounts : IAsyncDisposable
         await Console.In.ReadToEndAsync().ConfigureAwait(false);
     }
 
-    public async Task<string> XStats() => string.Join(' ', (await _region.Ask<ClusterShardingStats>(new GetClusterShardingStats(s_limit), s_limit)).Regions.Select(r => r.Value.Stats.Count));
-
     public Task<EntityReply> DepositAsync(string id, int amount) => _region.Ask<EntityReply>(new Call(id, new Deposit(amount)), s_limit);
 
     public Task<Account> ReadAsync(string id) => _region.Ask<Account>(new Call(id, null), s_limit);
