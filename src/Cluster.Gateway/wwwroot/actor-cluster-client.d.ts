@@ -127,8 +127,10 @@ export interface SearchPage {
 }
 export interface SearchOptions { room?: Room; author?: string; since?: Date | number; until?: Date | number; before?: number; limit?: number }
 export interface ListedRoom { room: string; title: string; topic: string; type: string; members: number; head: number }
-export interface RoomInfo { title: string; topic: string; type: string; data?: Json; members: number; head: number }
-export interface UserProfile { user: string; displayName: string; avatarUrl?: string }
+/** `admin`: the user has an owner's permissions here, whatever their role. */
+export interface RoomInfo { title: string; topic: string; type: string; data?: Json; members: number; head: number; admin?: true }
+/** `locked`: the user cannot sign in. `ambiguous`: another user's name looks the same, so show the id too. */
+export interface UserProfile { user: string; displayName: string; avatarUrl?: string; locked?: true; ambiguous?: true }
 export interface PersonStatus { user: string; online: boolean; show: Availability; text: string; seen: number }
 export interface Server { name: string; url: string; description?: string }
 
@@ -206,6 +208,8 @@ export class ClusterClient {
   onTyping: (room: Room, user: string) => void;
   /** The result of `rooms()` has changed. */
   onRooms: () => void;
+  /** These profiles have changed since `users()` was asked about them. Ask again, also after a reconnect. */
+  onProfiles: (users: string[]) => void;
   onPeople: (people: PersonStatus[]) => void;
   onRoomEnded: (room: Room, code: ErrorCode, message: string) => void;
   onConnection: (change: ConnectionChange) => void;

@@ -63,6 +63,8 @@ export class ClusterClient {
     this.onRooms = () => {};
     /** (people): how those are now whom watch() names, {user, online, show, text, seen}; first all of them, then who has changed. */
     this.onPeople = () => {};
+    /** (users): their profiles have changed since users() was asked about them. Ask again, also after a reconnect. */
+    this.onProfiles = () => {};
     /** (room, code, message): the room's stream ended without a leave() of this client. */
     this.onRoomEnded = () => {};
     /** ({state: 'connected' | 'lost' | 'attemptFailed' | 'goAway' | 'frameRefused' | 'ended', …}); after 'ended' the client does nothing any more. */
@@ -177,7 +179,7 @@ export class ClusterClient {
   /** {rooms: [{room, title, role, invited, since, head, read, unread, at}]}: what the user is in or invited to. */
   rooms({ after } = {}) { return this.#run('rooms', '', given({ after })); }
 
-  /** {profiles: [{user, displayName, avatarUrl}]} of 1 to 500 users; unknown users are left out. */
+  /** {profiles: [{user, displayName, avatarUrl, locked, ambiguous}]} of 1 to 500 users; unknown users are left out. */
   users(users) { return this.#run('users', '', { users }); }
 
   /** {profiles}: searches the application's user directory. */
@@ -366,6 +368,7 @@ export class ClusterClient {
       else if (effect.stream) this.#tellFollower(effect);
       else if (effect.skip) this.#raise(() => this.onSkipped(effect.skip.room, effect.skip.after));
       else if (effect.rewind) this.#raise(() => this.#listenerOf(effect.rewind.room).onRewound?.(effect.rewind.after));
+      else if (effect.profilesChanged) this.#raise(() => this.onProfiles(effect.profilesChanged));
       else if (effect.typing) this.#raise(() => this.onTyping(effect.typing.room, effect.typing.user));
       else if (effect.roomsChanged) this.#raise(() => this.onRooms());
       else if (effect.people) this.#raise(() => this.onPeople(effect.people));

@@ -231,6 +231,7 @@ export function answerOf({ kind }, frame) {
     case 'info': return {
       title: frame.title ?? '', topic: frame.topic ?? '', type: frame.type ?? '', members: frame.members ?? 0, head: frame.head ?? 0,
       ...(frame.data !== undefined && { data: frame.data }),
+      ...(frame.admin && { admin: true }),
     };
     case 'state': return { seq: frame.head ?? 0, iceServers: frame.iceServers ?? [], ...frame.state };
     case 'entityState': return { state: frame.data, seq };

@@ -187,6 +187,7 @@ export class ClientSession {
       case 'typing': effects.push({ typing: { room: roomOf(frame), user: frame.user ?? '' } }); break;
       case 'rooms': effects.push({ roomsChanged: true }); break;
       case 'presence': effects.push({ people: (frame.people ?? []).map(personOf) }); break;
+      case 'profiles': effects.push({ profilesChanged: frame.users ?? [] }); break;
       case 'spread': this.takeSpread(frame.ms); break;
     }
     this.commands.advance(effects);
