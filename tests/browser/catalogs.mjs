@@ -13,6 +13,8 @@ export const PAGES = {
   centre: { folder: source('Cluster.Gateway/Admin'), catalog: language => source(`Cluster.Gateway/Admin/centre-${language}.json`) },
 };
 
+export const ROOM_VIEW = source('Cluster.Gateway/wwwroot/room');
+
 export function textsIn(folder) {
   const files = readdirSync(folder, { recursive: true }).filter(file => /\.(js|html)$/.test(file) && !file.startsWith('vendor'));
   const texts = files.flatMap(file => {

@@ -75,11 +75,27 @@ export const embeddingCases = {
     await element.evaluate(node => node.setAttribute('room', 'yard'));
     await part('message', 'in the yard').waitFor();
     assert.deepEqual([await part('message').count(), await part('input').inputValue(), gateway.sockets.length], [1, '', 3]);
+    await element.evaluate(node => node.setAttribute('room', 'lobby'));
+    await part('message', 'in the lobby').waitFor();
+    assert.equal(await part('input').inputValue(), 'a draft');
 
-    gateway.send({ op: 'left', room: 'yard', code: 'Removed', message: 'A moderator removed you.' });
+    gateway.send({ op: 'left', room: 'lobby', code: 'Removed', message: 'A moderator removed you.' });
     await part('status', 'A moderator removed you.').waitFor();
     await element.evaluate(node => node.setAttribute('direct', 'bob'));
     await page.getByRole('alert').getByText('only one of the attributes').waitFor();
+  },
+
+  async 'it speaks the language of the page'({ gateway, open, part, room }) {
+    gateway.store({ kind: 'joined' });
+    gateway.handlers.say = () => ({ code: 'Closed', message: 'The room is closed.' });
+    await open('<main lang="de-AT"><actor-cluster-room room="lobby"></actor-cluster-room></main>');
+    await part('event', 'Bob Builder ist beigetreten').waitFor();
+    await room.evaluate(element => element.send('Hallo').catch(() => {}));
+    await part('reason', 'Nicht gesendet: Der Raum ist geschlossen').waitFor();
+    for (const [language, send] of [['ja', '送信'], ['fr', 'Envoyer'], ['tlh', 'Send']]) {
+      await room.evaluate((element, tag) => element.setAttribute('lang', tag), language);
+      assert.equal(await part('send').textContent(), send);
+    }
   },
 
   async 'it has a height by default, and takes its theme from CSS variables'({ open, part, room }) {

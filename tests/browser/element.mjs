@@ -1,4 +1,5 @@
 // Runs the cases of <actor-cluster-room> in Chromium, each in a fresh page with its own mock gateway.
+//   node element.mjs [a part of a case's name]
 
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
@@ -8,6 +9,7 @@ import { runCases } from './cases.mjs';
 import { chatCases } from './element-chat.mjs';
 import { embeddingCases } from './element-embedding.mjs';
 import { historyCases } from './element-history.mjs';
+import { teamCases } from './element-team.mjs';
 import { Gateway, ORIGIN } from './gateway.mjs';
 
 const executablePath = process.env.PATH.split(delimiter).map(folder => join(folder, 'chromium')).find(existsSync);
@@ -40,7 +42,8 @@ async function inFreshPage(play) {
 }
 
 try {
-  await runCases({ ...chatCases, ...historyCases, ...embeddingCases }, inFreshPage);
+  const cases = Object.entries({ ...chatCases, ...teamCases, ...historyCases, ...embeddingCases });
+  await runCases(Object.fromEntries(cases.filter(([name]) => name.includes(process.argv[2] ?? ''))), inFreshPage);
 } finally {
   await browser.close();
 }

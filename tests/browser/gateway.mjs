@@ -14,6 +14,8 @@ export class Gateway {
   profiles = [{ user: 'bob', displayName: 'Bob Builder' }];
   role = 'member';
   read = 0;
+  isAdmin = false;
+  pinned = [];
   /** By command name. A handler returns the reply's fields (with `code` for an error), or null for no reply. */
   handlers = {};
   /** The code of a `bye` that answers every hello. */
@@ -53,6 +55,14 @@ export class Gateway {
     return { seq: item.seq };
   }
 
+  /** Stores the messages "m1.", "m2." and so on. */
+  fill(count) {
+    for (let i = 1; i <= count; i++) this.store({ text: `m${i}.` });
+  }
+
+  /** The frames of one command that the page has sent. */
+  commands(name) { return this.received.filter(frame => frame.cmd === name); }
+
   send(frame) { this.sockets.at(-1).send(JSON.stringify(frame)); }
 
   /** Waits for a frame of the page that has these fields. */
@@ -87,6 +97,7 @@ export class Gateway {
     const items = this.itemsOf(room);
     const head = items.length;
     const user = 'ann';
+    const found = matches => ({ found: items.filter(matches).reverse().map(item => ({ room, item })) });
     switch (cmd) {
       case 'join': return { seq: 1, members: 2, head, after: head };
       case 'rooms': return { rooms: [{ room: 'lobby', role: this.role, read: this.read, unread: this.read > 0 ? 1 : 0 }] };
@@ -96,6 +107,14 @@ export class Gateway {
       case 'edit': return this.post({ kind: 'edited', user, of: seq, text, data }, room);
       case 'delete': return this.post({ kind: 'deleted', user, of: seq }, room);
       case 'react': return this.post({ kind: 'reacted', user, of: seq, text, off }, room);
+      case 'info': return { head, admin: this.isAdmin };
+      case 'members': return { members: this.profiles.map(profile => ({ user: profile.user, role: 'member' })) };
+      case 'search': return found(item => item.reply === reply);
+      case 'pinnedMessages': return found(item => this.pinned.includes(item.seq));
+      case 'pinMessage':
+      case 'unpinMessage':
+        this.pinned = cmd === 'pinMessage' ? [...this.pinned, seq] : this.pinned.filter(other => other !== seq);
+        return this.post({ kind: 'pinned', user, of: seq, off: cmd === 'unpinMessage' }, room);
       case 'attach':
       case 'file': return { url: 'ws/files/ticket' };
       default: return {};

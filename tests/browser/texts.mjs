@@ -3,11 +3,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { PictureSizes } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-sizes.js';
+import de from '../../src/Cluster.Gateway/wwwroot/room/languages/de.js';
+import fr from '../../src/Cluster.Gateway/wwwroot/room/languages/fr.js';
+import ja from '../../src/Cluster.Gateway/wwwroot/room/languages/ja.js';
 import { urlsIn } from '../../src/Cluster.Gateway/wwwroot/room/links.js';
+import { mentionsIn } from '../../src/Cluster.Gateway/wwwroot/room/mentions.js';
 import { layoutOf } from '../../src/Cluster.Sample/wwwroot/call/layout.js';
-import { mentionsIn } from '../../src/Cluster.Sample/wwwroot/rooms/mentions.js';
 import { runCases } from './cases.mjs';
-import { PAGES, textsIn } from './catalogs.mjs';
+import { PAGES, ROOM_VIEW, textsIn } from './catalogs.mjs';
 
 const LANGUAGES = ['de', 'fr', 'ja'];
 const read = path => readFileSync(new URL(`../../src/${path}`, import.meta.url), 'utf8');
@@ -17,9 +20,10 @@ const startsBeforeEndOf = (a, b) => a.left < b.left + b.width && a.top < b.top +
 
 await runCases({
   'each text has each translation, with the same values'() {
-    for (const page of Object.values(PAGES)) {
-      for (const catalog of LANGUAGES.map(language => catalogOf(page, language))) {
-        assert.deepEqual(textsIn(page.folder).filter(text => !catalog[text]), []);
+    const ofPages = Object.values(PAGES).map(page => [page.folder, LANGUAGES.map(language => catalogOf(page, language))]);
+    for (const [folder, catalogs] of [...ofPages, [ROOM_VIEW, [de, fr, ja]]]) {
+      for (const catalog of catalogs) {
+        assert.deepEqual(textsIn(folder).filter(text => !catalog[text]), []);
         for (const [text, translated] of Object.entries(catalog)) assert.deepEqual(valuesOf(translated), valuesOf(text), text);
       }
     }
@@ -61,11 +65,13 @@ await runCases({
   },
 
   'a mention is a whole name, and the longest one'() {
-    const people = () => [['ann', 'Ann'], ['lee', 'Ann Lee'], ['y', '山田'], ['t', '山田太郎'], ['eve@SSO', 'eve@SSO']]
-      .map(([user, name]) => ({ user, name }));
+    const people = () => [['ann', 'Ann'], ['lee', 'Ann Lee'], ['y', '山田'], ['t', '山田太郎'], ['eve@SSO', 'Eve'], ['e2', 'eve']]
+      .map(([user, displayName]) => ({ user, displayName }));
     for (const [text, ...users] of [
-      ['@Anna'], ['info@annex.de'], ['me@ann'], ['@ANN, @ann lee', 'ann', 'lee'], ['＠山田太郎さん、@山田さん', 't', 'y'], ['@eve', 'eve@SSO'],
-    ]) assert.deepEqual(mentionsIn(text, people).map(({ user }) => user), users, text);
+      ['@Anna'], ['info@annex.de'], ['me@ann'], ['josé@ann'], ['@ann-marie @ann.lee @ann_ @ann/package @ann@example.org'],
+      ['https://example.com/@ann example.org/@ann'], ['`@ann`\n```\n@ann'], ["(@ann). @ann's _@ann_ `x` @ann", 'ann', 'ann', 'ann', 'ann'],
+      ['@ANN, @ann lee', 'ann', 'lee'], ['＠山田太郎さん、@山田さん', 't', 'y'], ['@eve', 'eve@SSO', 'e2'], ['@eve@sso', 'eve@SSO'],
+    ]) assert.deepEqual(mentionsIn(text, people).flatMap(mention => mention.users), users, text);
   },
 
   'tiles lie inside the room and do not overlap'() {

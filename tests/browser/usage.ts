@@ -42,6 +42,7 @@ element.addEventListener('actor-cluster-items', event => items.push(...event.det
 document.addEventListener('actor-cluster-error', event => console.log(event.detail.code));
 await element.send('Hello', { type: 'order', data: order });
 await element.client?.ping();
+element.showMessage(seq);
 
 // @ts-expect-error hosts is required.
 new ClusterClient({});

@@ -17,6 +17,8 @@ export interface ActorClusterRoomAttributes {
   path?: string;
   'token-url'?: string;
   user?: string;
+  /** If it is present, messages are shown with their Markdown. */
+  markdown?: boolean | '';
 }
 
 /** The events of `<actor-cluster-room>`. They bubble. */
@@ -34,6 +36,8 @@ export class ActorClusterRoom extends HTMLElement {
   readonly client: ClusterClient | null;
   /** Sends a message as the user. Resolves when it is on stable storage. */
   send(text: string, content?: MessageContent): Promise<Sequenced>;
+  /** Opens the room at a message, however old it is. It may be called before the element has connected. */
+  showMessage(seq: number): void;
 }
 
 declare global {

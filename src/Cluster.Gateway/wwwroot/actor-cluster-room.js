@@ -1,12 +1,15 @@
 // <actor-cluster-room room="lobby">: a complete chat room in one tag (docs/browser.md). Importing this module defines the element.
 
 import { ClusterClient, ClusterClientError } from './actor-cluster-client.js';
-import { Conversation } from './room/conversation.js';
+import { Connection } from './room/connection.js';
+import { Drafts } from './room/drafts.js';
 import { ATTRIBUTES, clientOptionsOf, roomOf } from './room/settings.js';
 import { View } from './room/view.js';
+import { languageOf, wordsFor } from './room/words.js';
 
 /** @import { AccessTokenCallback, MessageContent } from './actor-cluster-client.js' */
 /** @import { MessageRenderer } from './actor-cluster-room.js' */
+/** @import { Words } from './room/words.js' */
 
 const RESTART_MS = 10000;
 
@@ -16,9 +19,16 @@ const Base = globalThis.HTMLElement ?? class {};
 export class ActorClusterRoom extends Base {
   static observedAttributes = ATTRIBUTES;
 
-  #view = new View(this.attachShadow({ mode: 'open' }), () => this.#restart());
-  /** @type {Conversation | null} */
-  #conversation = null;
+  #root = this.attachShadow({ mode: 'open' });
+  #drafts = new Drafts();
+  /** The language and the formatting for which the view was made. */
+  #look = '';
+  /** Null until the element has been in a document. @type {View | null} */
+  #view = null;
+  /** @type {Connection | null} */
+  #connection = null;
+  /** @type {MessageRenderer | null} */
+  #renderMessage = null;
   /** @type {AccessTokenCallback | null} */
   #accessToken = null;
   /** The settings that are in effect, as one text; null while the element is not in a document. @type {string | null} */
@@ -43,17 +53,18 @@ export class ActorClusterRoom extends Base {
     this.#applySoon();
   }
 
-  /** @returns {MessageRenderer | null} */
-  get renderMessage() { return this.#view.renderMessage; }
+  get renderMessage() { return this.#renderMessage; }
 
   set renderMessage(render) {
-    this.#view.renderMessage = render ?? null;
+    this.#renderMessage = render ?? null;
+    if (!this.#view) return;
+    this.#view.renderMessage = this.#renderMessage;
     this.#view.update();
   }
 
   get client() {
     this.#apply();
-    return this.#conversation?.client ?? null;
+    return this.#connection?.client ?? null;
   }
 
   /**
@@ -61,19 +72,33 @@ export class ActorClusterRoom extends Base {
    * @param {MessageContent} [content]
    */
   async send(text, { type, data } = {}) {
-    this.#apply();
-    if (!this.#conversation) throw new ClusterClientError('NotInRoom', 'The element is not in a document, or names no room.');
-    return this.#conversation.send({ text, type, data, reply: 0, files: [] });
+    const conversation = this.#conversation();
+    conversation.openNewest();
+    return conversation.send({ text, type, data, reply: 0, files: [] });
+  }
+
+  /** @param {number} seq */
+  showMessage(seq) {
+    if (!Number.isSafeInteger(seq) || seq < 1) throw new TypeError(`seq is ${seq}; give a message's sequence number, from 1.`);
+    const conversation = this.#conversation();
+    this.#view?.closePanel();
+    conversation.open(seq);
   }
 
   connectedCallback() {
     this.#applySoon();
-    this.#view.inserted();
+    this.#view?.moved();
   }
 
   disconnectedCallback() { this.#applySoon(); }
 
   attributeChangedCallback() { this.#applySoon(); }
+
+  #conversation() {
+    this.#apply();
+    if (!this.#connection) throw new ClusterClientError('NotInRoom', 'The element is not in a document, or names no room.');
+    return this.#connection.conversation;
+  }
 
   /** Frameworks move elements and set attributes one by one; only the result counts. */
   #applySoon() { queueMicrotask(() => this.#apply()); }
@@ -89,27 +114,44 @@ export class ActorClusterRoom extends Base {
 
   #restart() {
     clearTimeout(this.#restartTimer);
-    this.#conversation?.close();
-    this.#conversation = null;
+    this.#view?.show(null);
+    this.#connection?.close();
+    this.#connection = null;
+    if (!this.isConnected) return;
+    const words = wordsFor(languageOf(this));
+    const view = this.#viewFor(words, this.hasAttribute('markdown'));
     try {
-      if (this.isConnected) this.#conversation = this.#open();
-      this.#view.show(this.#conversation);
+      this.#connection = this.#open(words);
+      view.show(this.#connection?.conversation ?? null);
     } catch (error) {
-      this.#view.show(null);
-      this.#fail({ code: 'BadAttribute', message: /** @type {Error} */ (error).message });
+      const { message } = /** @type {Error} */ (error);
+      view.show(null);
+      view.notify(message);
+      this.#dispatch('error', { code: 'BadAttribute', message });
     }
   }
 
-  #open() {
+  /**
+   * @param {Words} words
+   * @param {boolean} hasMarkdown
+   */
+  #viewFor(words, hasMarkdown) {
+    const look = `${words.locale} ${hasMarkdown}`;
+    if (!this.#view || look !== this.#look) {
+      this.#view = new View(this.#root, { words, hasMarkdown, drafts: this.#drafts, reconnect: () => this.#restart() });
+      this.#view.renderMessage = this.#renderMessage;
+      this.#look = look;
+    }
+    return this.#view;
+  }
+
+  /** @param {Words} words */
+  #open(words) {
     const room = roomOf(this);
     if (room === null) return null;
     const options = clientOptionsOf(this, this.#accessToken && (signal => this.#accessToken?.(signal)));
-    return new Conversation(new ClusterClient(options), room, {
-      changed: () => this.#view.update(),
-      items: items => {
-        this.#view.announce(items);
-        this.#dispatch('items', { room, items: structuredClone(items) });
-      },
+    return new Connection(new ClusterClient(options), room, words, {
+      items: items => this.#dispatch('items', { room, items: structuredClone(items) }),
       connection: change => {
         // The element shows users a short text. The cause is for the developer.
         if (change.state === 'ended') console.warn(`<actor-cluster-room>: ${change.code}: ${change.reason}`);
@@ -117,14 +159,8 @@ export class ActorClusterRoom extends Base {
         if (isUnreachable) this.#restartTimer = setTimeout(() => this.#restart(), RESTART_MS * (0.5 + Math.random()));
         this.#dispatch('connection', change);
       },
-      failed: (failure, isShown) => (isShown ? this.#dispatch('error', failure) : this.#fail(failure)),
+      failed: failure => this.#dispatch('error', failure),
     });
-  }
-
-  /** @param {import('./room/conversation.js').Failure} failure */
-  #fail(failure) {
-    this.#view.notify(failure.message);
-    this.#dispatch('error', failure);
   }
 
   /**

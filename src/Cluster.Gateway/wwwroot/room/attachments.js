@@ -6,15 +6,16 @@ import { button, element, isolated } from './dom.js';
 /** @import { Conversation } from './conversation.js' */
 
 const IMAGE_TYPES = ['image/png', 'image/jpeg', 'image/gif', 'image/webp'];
-
-/** A message is drawn again for each reaction; its images are not downloaded again. @type {WeakMap<RoomFile[], HTMLElement>} */
-const drawn = new WeakMap();
+/** A node rejects some of many downloads at once. */
+const RETRIES_MAX = 4;
+const RETRY_MS = 1000;
 
 /**
+ * A message is drawn again for each reaction; its images are not downloaded again.
  * @param {RoomFile[]} files
- * @param {Conversation} conversation
+ * @param {import('./lines.js').LineContext} context
  */
-export function attachmentsOf(files, conversation) {
+export function attachmentsOf(files, { conversation, drawnFiles: drawn }) {
   const node = drawn.get(files) ?? element('div', { class: 'files' }, ...files.map(file => attachmentOf(file, conversation)));
   drawn.set(files, node);
   return node;
@@ -36,11 +37,16 @@ function attachmentOf(file, conversation) {
 /** @param {() => Promise<string>} requestUrl */
 function previewOf(requestUrl) {
   const image = element('img', { alt: '' });
-  image.addEventListener('error', () => image.remove());
+  const load = () => requestUrl().then(url => image.setAttribute('src', url), () => image.remove());
+  let retries = 0;
+  image.addEventListener('error', () => {
+    if (retries < RETRIES_MAX) setTimeout(load, RETRY_MS * 2 ** retries++ * (0.5 + Math.random()));
+    else image.remove();
+  });
   const observer = new IntersectionObserver(entries => {
     if (!entries.some(entry => entry.isIntersecting)) return;
     observer.disconnect();
-    requestUrl().then(url => image.setAttribute('src', url), () => image.remove());
+    load();
   });
   observer.observe(image);
   return image;

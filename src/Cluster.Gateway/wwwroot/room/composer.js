@@ -1,179 +1,272 @@
-// The text box with its files, for new messages, replies and edits.
+// The text box with its files, for new messages, replies and edits. Every change goes to the drafts at once.
 
-import { button, element, isComposing, isolated } from './dom.js';
+import { Completion } from './completion.js';
+import { button, element, isComposing, isTouchScreen, isolated, setText } from './dom.js';
+import { NOTHING, isEmpty } from './drafts.js';
 
+/** @import { Item } from '../actor-cluster-client.js' */
+/** @import { Conversation } from './conversation.js' */
+/** @import { Drafts, Unsent } from './drafts.js' */
 /** @import { Draft } from './outbox.js' */
 /**
- * @typedef {object} ComposerListener
- * @property {(draft: Draft, replaced: Draft | null) => void} send `replaced` is the rejected draft that the user has revised.
- * @property {(seq: number, text: string) => Promise<boolean>} edit Resolves to whether the edit succeeded.
- * @property {() => void} typing
+ * @typedef {object} ComposerOptions
+ * @property {string} id Of the text box.
+ * @property {string} label
+ * @property {string} placeholder
+ * @property {import('./words.js').Words} words
+ * @property {Drafts} drafts
  * @property {(message: string) => void} notify
+ * @property {() => void} sending Called when the user sends a new message.
+ * @property {() => Item[]} items Those of the list above it.
  */
 
 const FILES_MAX = 10;
 const TEXT_MAX = 8000;
 
 export class Composer {
-  #listener;
-  #input = element('textarea', { part: 'input', rows: '1', dir: 'auto', placeholder: 'Write a message', 'aria-label': 'Message' });
+  #options;
+  #input;
   #picker = element('input', { type: 'file', multiple: '', hidden: '' });
-  #attach = button('+', () => this.#picker.click(), { part: 'attach', class: 'attach', 'aria-label': 'Attach files' });
-  #send = button('Send', () => this.#submit(), { part: 'send', class: 'send' });
+  #attach;
+  #send = button('', () => this.#submit(), { part: 'send', class: 'send' });
   #context = element('div', { class: 'context' });
-  /** @type {File[]} */
-  #files = [];
-  /** @type {{seq: number, name: string} | null} */
-  #reply = null;
-  /** The message that is being edited, and the text that the box had before. @type {{seq: number, draft: string} | null} */
-  #edit = null;
-  /** @type {Draft | null} */
-  #restored = null;
+  #excess = element('div', { part: 'limit', class: 'limit', role: 'alert' });
+  /** What the chips were drawn from. @type {unknown[]} */
+  #drawn = [];
+  /** @type {Conversation | null} */
+  #conversation = null;
+  #thread = 0;
+  #key = '';
+  #unsent = NOTHING;
   #isSaving = false;
 
-  /** @param {ComposerListener} listener */
-  constructor(listener) {
-    this.#listener = listener;
+  /** @param {ComposerOptions} options */
+  constructor(options) {
+    const { id, label, placeholder, words: { t } } = options;
+    this.#options = options;
+    this.#input = element('textarea', { id, part: 'input', rows: '1', dir: 'auto', placeholder, 'aria-label': label });
+    this.#attach = button('+', () => this.#picker.click(), { part: 'attach', class: 'attach', 'aria-label': t('Attach files') });
     const row = element('div', { class: 'row' }, this.#attach, this.#picker, this.#input, this.#send);
-    this.node = element('div', { part: 'composer', class: 'composer' }, this.#context, row);
-    this.#input.maxLength = TEXT_MAX;
+    this.node = element('div', { part: 'composer', class: 'composer' }, this.#context, this.#excess, row);
+    new Completion(this.#input, async text => this.#conversation?.mentionable?.find(text) ?? [], t('People'));
     this.#input.addEventListener('keydown', event => this.#keyDown(event));
-    this.#input.addEventListener('input', () => this.#input.value !== '' && !this.#edit && listener.typing());
-    this.#input.addEventListener('paste', event => {
-      if (!event.clipboardData?.types.includes('text/plain')) this.addFiles(event.clipboardData?.files);
-    });
+    this.#input.addEventListener('input', () => this.#typed(this.#input.value));
+    this.#input.addEventListener('paste', event => this.#paste(event));
     this.#picker.addEventListener('change', () => {
       this.addFiles(this.#picker.files);
       this.#picker.value = ''; // The same file may be chosen again.
     });
+    this.draw();
   }
 
-  /** @param {boolean} isDisabled The text stays readable, so that the user can copy it. */
-  set disabled(isDisabled) {
-    this.#input.readOnly = isDisabled || this.#isSaving;
-    this.#attach.disabled = this.#send.disabled = isDisabled;
+  /**
+   * Shows the draft of a room or a thread. Without a conversation the text stays readable, so that the user can copy it.
+   * @param {Conversation | null} conversation
+   * @param {number} thread The first message of the thread that it writes to; 0 for the room.
+   */
+  open(conversation, thread = 0) {
+    this.#conversation = conversation;
+    if (conversation) {
+      this.#thread = thread;
+      this.#key = thread ? `${conversation.room}\n${thread}` : conversation.room;
+      this.#unsent = this.#options.drafts.get(this.#key);
+    }
+    this.draw();
   }
 
   focus() { this.#input.focus(); }
 
-  clear() {
-    this.#input.value = '';
-    this.#files = [];
-    this.#reply = this.#edit = this.#restored = null;
-    this.#draw();
+  /** @param {Item} message A reply to a reply joins the thread of the first message. */
+  startReply({ seq, reply, user }) {
+    this.#change({ reply: { seq: reply || seq, user }, edit: null });
+    this.focus();
+  }
+
+  /** @param {Item} message */
+  startEdit({ seq, text }) {
+    this.#change({ edit: { seq, text: text ?? '' } });
+    this.focus();
   }
 
   /**
-   * @param {number} seq
-   * @param {string} name The author's.
+   * @param {Draft} draft A rejected message.
+   * @param {'retry' | 'discard'} action
    */
-  startReply(seq, name) {
-    this.#cancel();
-    this.#reply = { seq, name };
-    this.#draw();
-  }
-
-  /**
-   * @param {number} seq
-   * @param {string} text
-   */
-  startEdit(seq, text) {
-    this.#cancel();
-    this.#edit = { seq, draft: this.#input.value };
-    this.#input.value = text;
-    this.#draw();
-  }
-
-  /**
-   * Puts a rejected message back for revision, unless the user has begun another.
-   * @param {Draft} draft
-   * @param {string} repliedTo The name of the user that it answers.
-   */
-  restore(draft, repliedTo) {
-    if (this.#input.value !== '' || this.#files.length > 0 || this.#edit || this.#reply) return;
-    this.#restored = draft;
-    this.#input.value = draft.text;
-    this.#files = [...draft.files];
-    this.#reply = draft.reply ? { seq: draft.reply, name: repliedTo } : null;
-    this.#draw();
-  }
-
-  /** @param {Draft} draft A rejected message that was sent again or discarded. */
-  forget(draft) {
-    if (this.#restored === draft && this.#input.value === draft.text && !this.#edit) this.clear();
+  resolve(draft, action) {
+    const { rejected, text, edit } = this.#unsent;
+    if (rejected === draft && text === draft.text) this.#change({ ...NOTHING, edit });
+    this.focus();
+    if (action === 'retry') this.#post(draft, '');
+    else this.#conversation?.outbox.discard(draft);
   }
 
   /** @param {FileList | null | undefined} files */
   addFiles(files) {
-    const all = [...this.#files, ...files ?? []];
-    if (all.length > FILES_MAX) this.#listener.notify(`A message can have at most ${FILES_MAX} files.`);
-    this.#files = all.slice(0, FILES_MAX);
-    this.#draw();
+    const { notify, words: { t } } = this.#options;
+    if (!this.#conversation?.isChatRoom) return;
+    const chosen = [...files ?? []];
+    const empty = chosen.find(file => file.size === 0);
+    const all = [...this.#unsent.files, ...chosen.filter(file => file.size > 0)];
+    if (empty) notify(t('{name} is empty; there is nothing to send.', { name: empty.name }));
+    if (all.length > FILES_MAX) notify(t('A message can have at most {count} files.', { count: FILES_MAX }));
+    this.#change({ files: all.slice(0, FILES_MAX) });
+    this.focus();
+  }
+
+  draw() {
+    const { t } = this.#options.words;
+    const conversation = this.#conversation;
+    const { text, edit } = this.#unsent;
+    const shown = edit?.text ?? text;
+    const count = withoutBlankEnds(shown).length;
+    const isDisabled = !conversation || conversation.state === 'ended';
+    if (this.#input.value !== shown) this.#input.value = shown;
+    this.node.hidden = conversation?.isReadOnly === true;
+    this.#input.readOnly = isDisabled || this.#isSaving;
+    this.#input.ariaInvalid = `${count > TEXT_MAX}`;
+    this.#attach.hidden = conversation?.isChatRoom === false;
+    this.#attach.disabled = isDisabled;
+    this.#send.disabled = isDisabled || count > TEXT_MAX;
+    setText(this.#send, edit ? t('Save') : t('Send'));
+    const values = { count, limit: TEXT_MAX };
+    setText(this.#excess, count > TEXT_MAX ? t('This text has {count} characters. Shorten it to {limit} to send it.', values) : '');
+    this.#drawChips();
+  }
+
+  /** @param {Partial<Unsent>} fields */
+  #change(fields) {
+    this.#unsent = { ...this.#unsent, ...fields };
+    this.#options.drafts.set(this.#key, this.#unsent);
+    this.draw();
+  }
+
+  /** @param {string} text */
+  #typed(text) {
+    const { edit } = this.#unsent;
+    this.#change(edit ? { edit: { ...edit, text } } : { text });
+    if (text !== '' && !edit) this.#conversation?.reportTyping();
+  }
+
+  /** @param {ClipboardEvent} event A picture beside formatted text, as from a spreadsheet, stands for that text. */
+  #paste(event) {
+    const { files, types = [] } = event.clipboardData ?? {};
+    if (!files?.length || (types.includes('text/plain') && types.includes('text/html'))) return;
+    event.preventDefault();
+    this.addFiles(files);
   }
 
   /** @param {KeyboardEvent} event */
   #keyDown(event) {
     if (isComposing(event)) return;
-    if (event.key === 'Enter' && !event.shiftKey) this.#submit();
-    else if (event.key === 'Escape' && (this.#reply || this.#edit)) this.#cancel();
+    const { reply, edit } = this.#unsent;
+    const last = event.key === 'ArrowUp' && isEmpty(this.#unsent) ? this.#lastOwnMessage() : undefined;
+    const sends = event.ctrlKey || event.metaKey || !(event.shiftKey || isTouchScreen());
+    if (event.key === 'Enter' && sends) this.#submit();
+    else if (event.key === 'Escape' && (reply || edit)) this.#cancel();
+    else if (last) this.startEdit(last);
     else return;
     event.preventDefault();
   }
 
+  #lastOwnMessage() {
+    if (!this.#conversation?.isChatRoom) return undefined;
+    const { user } = this.#conversation.client;
+    return this.#options.items().findLast(item => item.kind === 'message' && item.user === user && !item.deleted);
+  }
+
   #submit() {
-    const text = this.#input.value.trim();
-    if (this.#input.readOnly || (text === '' && (this.#edit || this.#files.length === 0))) return;
+    const { reply, edit, files, rejected } = this.#unsent;
+    const text = withoutBlankEnds(this.#input.value);
+    if (this.#input.readOnly || this.#send.disabled || (text === '' && (edit || files.length === 0))) return;
     this.focus();
-    if (this.#edit) {
-      this.#save(this.#edit, text);
+    if (edit) {
+      this.#save(edit.seq, text);
       return;
     }
-    const draft = { text, reply: this.#reply?.seq ?? 0, files: this.#files };
-    const replaced = this.#restored;
-    this.clear();
-    this.#listener.send(draft, replaced);
+    this.#change(NOTHING);
+    if (rejected) this.#conversation?.outbox.discard(rejected);
+    this.#post({ text, reply: this.#thread || (reply?.seq ?? 0), files }, reply?.user ?? '');
+  }
+
+  /**
+   * A rejected message goes back into its draft for revision, unless the user has begun another.
+   * @param {Draft} draft
+   * @param {string} repliedTo
+   */
+  async #post(draft, repliedTo) {
+    const { drafts, notify, sending } = this.#options;
+    const key = this.#key;
+    const user = repliedTo || (this.#conversation?.find(draft.reply)?.user ?? '');
+    const reply = draft.reply && !this.#thread ? { seq: draft.reply, user } : null;
+    notify('');
+    sending();
+    try {
+      await this.#conversation?.send(draft);
+    } catch {
+      // The conversation has reported it. The text box cannot hold a message's type and data.
+      if (draft.type !== undefined || draft.data !== undefined || !isEmpty(drafts.get(key))) return;
+      drafts.set(key, { ...NOTHING, text: draft.text, files: draft.files, reply, rejected: draft });
+      this.#reload(key);
+    }
   }
 
   /**
    * The text stays in the box until the server has accepted it.
-   * @param {{seq: number}} edit
+   * @param {number} seq
    * @param {string} text
    */
-  async #save(edit, text) {
-    this.#isSaving = this.#input.readOnly = true;
-    const isSaved = await this.#listener.edit(edit.seq, text);
+  async #save(seq, text) {
+    const { drafts, notify } = this.#options;
+    const conversation = this.#conversation;
+    const key = this.#key;
+    notify('');
+    this.#isSaving = true;
+    this.draw();
+    const isSaved = await conversation?.attempt(conversation.client.edit(conversation.room, seq, text));
     this.#isSaving = false;
-    this.#input.readOnly = this.#send.disabled;
-    if (isSaved && this.#edit === edit) this.#cancel();
+    if (isSaved && drafts.get(key).edit?.seq === seq) drafts.set(key, { ...drafts.get(key), edit: null });
+    this.#reload(key);
   }
 
-  #cancel() {
-    if (this.#edit) this.#input.value = this.#edit.draft;
-    this.#reply = this.#edit = null;
-    this.#draw();
+  /** @param {string} key Of a draft that has changed. The box may show another one by now. */
+  #reload(key) {
+    if (key === this.#key) this.#unsent = this.#options.drafts.get(key);
+    this.draw();
   }
 
-  #draw() {
-    const chips = this.#files.map(file => this.#chip(isolated(file.name), `Remove ${file.name}`, () => {
-      this.#files = this.#files.filter(other => other !== file);
-      this.#draw();
-    }));
-    const mode = this.#reply ? element('span', {}, 'Replying to ', isolated(this.#reply.name)) : this.#edit && 'Editing a message';
-    if (mode) chips.unshift(this.#chip(mode, 'Cancel', () => this.#cancel()));
+  #cancel() { this.#change(this.#unsent.edit ? { edit: null } : { reply: null }); }
+
+  #drawChips() {
+    const { t, tNodes } = this.#options.words;
+    const { reply, edit, files } = this.#unsent;
+    const name = reply?.user ? this.#conversation?.profiles.nameOf(reply.user) : undefined;
+    const inputs = [reply, edit?.seq, files, name];
+    if (inputs.every((input, index) => input === this.#drawn[index])) return;
+    this.#drawn = inputs;
+    const chips = files.map(file => this.#chip([isolated(file.name)], t('Do not send {name}', { name: file.name }),
+      () => this.#change({ files: this.#unsent.files.filter(other => other !== file) })));
+    const replying = name ? tNodes('Reply to {name}', { name: isolated(name) }) : [t('Reply to an earlier message')];
+    const mode = edit ? [t('Editing a message')] : reply && replying;
+    if (mode) chips.unshift(this.#chip(mode, t('Cancel'), () => this.#cancel()));
     this.#context.replaceChildren(...chips);
-    this.#send.textContent = this.#edit ? 'Save' : 'Send';
     this.#input.ariaDescription = this.#context.firstElementChild?.firstChild?.textContent ?? null;
   }
 
   /**
-   * @param {Node | string} content
+   * @param {(Node | string)[]} content
    * @param {string} label Of its button.
    * @param {() => void} remove
    */
   #chip(content, label, remove) {
-    return element('span', { class: 'chip' }, content, button('×', () => {
+    return element('span', { part: 'chip', class: 'chip' }, element('span', {}, ...content), button('×', () => {
       remove();
       this.focus();
     }, { 'aria-label': label }));
   }
 }
+
+/**
+ * The first of several lines keeps its indentation, which matters in code.
+ * @param {string} text
+ */
+const withoutBlankEnds = text => (text.trim().includes('\n') ? text.trimEnd().replace(/^\s*\n/, '') : text.trim());

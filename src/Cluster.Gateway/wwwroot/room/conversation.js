@@ -1,25 +1,33 @@
-// One room over one client: joins it, and keeps what the element shows up to date. It does not touch the DOM.
+// All that the view shows of one room, and what the user does there. It does not touch the DOM.
+// Its owner joins the room and passes the stream in, so that many conversations can share a client.
 
+import { addressOf } from '../actor-cluster-client.js';
+import { Excerpt } from './excerpt.js';
+import { Mentionable } from './mentionable.js';
 import { Outbox } from './outbox.js';
-import { Profiles } from './profiles.js';
-import { tokenUrlFaultIn } from './settings.js';
-import { Timeline } from './timeline.js';
+import { Pager } from './pager.js';
+import { ReadPosition, unreadIn } from './read-position.js';
+import { Typing } from './typing.js';
 
-/** @import { ClusterClient, ConnectionChange, Item } from '../actor-cluster-client.js' */
+/** @import { ClusterClient, Item, RoomInfo } from '../actor-cluster-client.js' */
 /** @typedef {{code: string, message: string}} Failure */
 /**
- * @typedef {object} Listener
+ * @typedef {object} Owner
+ * @property {(failure: Failure) => void} [failed]
+ * @property {(info: RoomInfo) => void} [described]
+ * @property {(seq: number, messages: Item[]) => void} [read] `messages` are the newly read ones, as far as they are loaded.
+ */
+/**
+ * @typedef {object} Watcher The view that shows the conversation.
  * @property {() => void} changed
  * @property {(items: Item[]) => void} items
- * @property {(change: ConnectionChange) => void} connection
- * @property {(failure: Failure, isShown: boolean) => void} failed `isShown`: the conversation's own state tells the user already.
+ * @property {(failure: Failure) => void} failed Only for those that the conversation's own state does not show.
  */
 
-const PAGE = 50;
-const TYPING_EVERY_MS = 5000;
-const TYPING_SHOWN_MS = 7000;
-const TYPING_USERS_MAX = 20;
 const ROLES = ['guest', 'member', 'moderator', 'owner'];
+const ROOM_PAGES = { kinds: ['message', 'created', 'joined', 'left', 'digest', 'did', 'pinned', 'blocked', 'erased'], pageSize: 50 };
+/** Most items of a conference are about its participants. */
+const CONFERENCE_PAGES = { kinds: ['message'], pageSize: 200 };
 
 export class Conversation {
   /** @type {'connecting' | 'connected' | 'reconnecting' | 'ended'} */
@@ -28,53 +36,137 @@ export class Conversation {
   ending = null;
   /** How token-url has answered, if the last connection attempt failed for that reason. */
   tokenUrlFault = '';
-  /** Null until the room is joined. @type {Timeline | null} */
-  timeline = null;
   role = '';
-  /** After a page has failed to load, only the user asks for it again. */
-  hasLoadFailed = false;
-  /** The sequence numbers that the user had not read when the room was opened. */
-  unread = { from: 1, to: 0 };
-  /** The users who are typing, each with the timer that removes them. @type {Map<string, number>} */
-  typing = new Map();
-  #listener;
-  #read = 0;
-  #isMarking = false;
-  #typedAt = -Infinity;
-  /** The timeline for which a page is being read. @type {Timeline | null} */
-  #loading = null;
+  /** An admin has an owner's permissions, whatever their role is. */
+  isAdmin = false;
+  isReadOnly = false;
+  isStarted = false;
+  /** The line "New" stands before the first message of others after this sequence number. */
+  newAfter = Infinity;
+  /** The thread or the pinned messages, if they are open. @type {Excerpt | null} */
+  panel = null;
+  /** @type {Watcher | null} */
+  watcher = null;
+  #owner;
+  #isDescribed = false;
+  /** The message to open as soon as the conversation has started. */
+  #wanted = 0;
 
   /**
-   * @param {ClusterClient} client Not connected yet. The conversation owns it.
+   * @param {ClusterClient} client
    * @param {string} room
-   * @param {Listener} listener
+   * @param {import('./profiles.js').Profiles} profiles
+   * @param {Owner} owner
    */
-  constructor(client, room, listener) {
+  constructor(client, room, profiles, owner = {}) {
+    const changed = () => this.changed();
     this.client = client;
     this.room = room;
-    this.#listener = listener;
-    this.profiles = new Profiles(client, listener.changed);
-    this.outbox = new Outbox(client, room, listener.changed);
-    client.onItems = (key, items) => key === room && this.#take(items);
-    client.onSkipped = (key, after) => key === room && this.#startAfter(after);
-    client.onRewound = (key, after) => key === room && this.#startAfter(after);
-    client.onTyping = (key, user) => key === room && this.#showTyping(user);
-    client.onRoomEnded = (key, code, message) => key === room && this.#end({ code, message });
-    client.onConnection = change => this.#connectionChanged(change);
-    this.#join().catch(error => this.#end(failureOf(error)));
+    this.kind = addressOf(room).kind;
+    /** A conference has only messages and deletions. */
+    this.isChatRoom = this.kind !== 'conference';
+    this.profiles = profiles;
+    this.#owner = owner;
+    const pages = this.isChatRoom ? ROOM_PAGES : CONFERENCE_PAGES;
+    this.pager = new Pager(client, room, { ...pages, attempt: query => this.attempt(query), changed });
+    this.position = new ReadPosition(seq => client.read(room, seq));
+    this.outbox = new Outbox(client, room, changed);
+    this.typing = new Typing(() => client.typing(room), changed);
+    this.mentionable = this.isChatRoom ? new Mentionable(client, room, profiles) : null;
+    this.pins = new Excerpt(before => client.pinnedMessages(room, { before }));
   }
 
-  close() {
-    this.state = 'ended';
-    for (const timer of this.typing.values()) clearTimeout(timer);
-    this.typing.clear();
-    this.client.close();
+  get mayModerate() { return this.kind !== 'direct' && (this.isAdmin || this.role === 'moderator' || this.role === 'owner'); }
+
+  changed() { this.watcher?.changed(); }
+
+  /** @param {number} seq */
+  find(seq) {
+    const isIt = (/** @type {Item} */ item) => item.seq === seq;
+    return this.pager.timeline?.items.find(isIt) ?? this.panel?.items.find(isIt) ?? this.pins.items.find(isIt);
+  }
+
+  /**
+   * @param {number} after Where the stream begins.
+   * @param {{read?: number, since?: number, unread?: number}} entry Of the user's list of rooms.
+   */
+  start(after, { read = 0, since = 0, unread = 0 } = {}) {
+    this.pager.head = Math.max(this.pager.head, after);
+    this.outbox.advance(this.pager.head);
+    this.position.learn(unread > 0 ? Math.max(read, since) : after);
+    this.isStarted = true;
+    this.changed();
+  }
+
+  /** @param {number} after The stream has skipped to this sequence number, or the database was rolled back to it. */
+  restart(after) {
+    this.pager.restart(after);
+    this.position.rewind(after);
+    this.outbox.advance(after);
+    this.#isDescribed = false;
+    if (this.panel?.root) this.openThread(this.panel.root);
+    this.changed();
+  }
+
+  /** @param {Item[]} items Of the stream. */
+  take(items) {
+    for (const item of items) {
+      for (const part of new Set([this.pager, this.outbox, this.pins, this.panel])) part?.take(item);
+      if (item.kind === 'message') this.typing.hide(item.user);
+      if (item.act && item.whom === this.client.user && ROLES.includes(item.act)) this.role = item.act;
+    }
+    if (this.#isDescribed && items.some(item => item.kind === 'pinned')) this.#loadPins();
+    this.changed();
+    this.watcher?.items(items);
+  }
+
+  /** @param {number} seq A message; without one, the first unread message or the end. */
+  open(seq = this.#wanted) {
+    this.#wanted = this.isStarted ? 0 : seq;
+    if (!this.isStarted) return;
+    if (this.isChatRoom && !this.#isDescribed) this.#describe();
+    if (!this.isChatRoom) this.position.learn(this.pager.head);
+    this.newAfter = this.position.seq < this.pager.head ? this.position.seq : Infinity;
+    this.pager.open(seq ? { kind: 'message', seq } : { kind: 'unread', seq: this.position.seq + 1 });
+  }
+
+  openNewest() {
+    if (this.pager.timeline) this.pager.open({ kind: 'newest', seq: this.pager.head + 1 });
+  }
+
+  /** @param {number} root */
+  async openThread(root) {
+    const { client, room } = this;
+    const known = this.find(root);
+    const thread = new Excerpt(before => client.thread(room, root, { before }), root);
+    const loadRoot = async () => thread.add((await client.history(room, root - 1, 1)).items.filter(item => item.seq === root));
+    this.panel = thread;
+    if (known) thread.add([known]);
+    await this.attempt(Promise.all([known ?? loadRoot(), thread.loadEarlier()]));
+    this.changed();
+  }
+
+  /** @param {number} seq The user has read up to here. */
+  markRead(seq) {
+    const { position, pager, client } = this;
+    if (seq <= position.seq) return;
+    const messages = unreadIn(pager.timeline?.items ?? [], position.seq, client.user).filter(item => item.seq <= seq);
+    position.advance(seq);
+    this.#owner.read?.(seq, messages);
+  }
+
+  /** @param {string} user */
+  showTyping(user) {
+    if (user !== this.client.user) this.typing.show(user);
+  }
+
+  reportTyping() {
+    if (this.isChatRoom && this.state === 'connected') this.typing.report();
   }
 
   /** @param {import('./outbox.js').Draft} draft */
   async send(draft) {
-    this.#typedAt = -Infinity;
-    this.showNewest();
+    this.typing.sent();
     try {
       return await this.outbox.send(draft);
     } catch (error) {
@@ -98,114 +190,19 @@ export class Conversation {
     }
   }
 
-  /**
-   * Extends the timeline by a page, unless one is being read.
-   * @param {'earlier' | 'later'} side
-   */
-  async load(side) {
-    const { timeline, client, room } = this;
-    if (!timeline || this.#loading === timeline) return;
-    this.#loading = timeline;
-    const { from, to } = timeline;
-    this.hasLoadFailed = false;
-    const isLoaded = await this.attempt(side === 'earlier'
-      ? client.historyBefore(room, from, PAGE).then(page => from === timeline.from && timeline.addEarlier(page))
-      : client.history(room, to, PAGE).then(page => timeline.addLater(page)));
-    if (timeline !== this.timeline) return;
-    this.#loading = null;
-    this.hasLoadFailed = !isLoaded;
-    this.#listener.changed();
+  /** Asks for what the timeline's window may lack. The stream keeps it up to date. */
+  async #describe() {
+    this.#isDescribed = true;
+    this.#loadPins();
+    const info = this.kind === 'direct' ? null : await this.client.info(this.room).catch(() => null);
+    if (!info) return;
+    this.isAdmin = info.admin === true;
+    this.#owner.described?.(info);
+    this.changed();
   }
 
-  showNewest() {
-    if (this.timeline?.hasLater) this.#startAfter(this.timeline.head);
-  }
-
-  /** Moves the read position to the end of the timeline, with at most one command in flight. */
-  async markRead() {
-    const seq = this.timeline?.to ?? 0;
-    if (seq <= this.#read || this.#isMarking || this.state !== 'connected') return;
-    this.#read = seq;
-    this.#isMarking = true;
-    await this.client.read(this.room, seq).catch(() => {}); // The next one makes up for it.
-    this.#isMarking = false;
-    this.#listener.changed();
-  }
-
-  reportTyping() {
-    if (this.state !== 'connected' || performance.now() - this.#typedAt < TYPING_EVERY_MS) return;
-    this.#typedAt = performance.now();
-    this.client.typing(this.room).catch(() => {});
-  }
-
-  async #join() {
-    this.client.connect();
-    const { after } = await this.client.join(this.room, { newest: 0 });
-    // Asked before the first read marker is sent. Without it there are no moderator's buttons and no "New" line.
-    const listing = this.client.rooms().catch(() => ({ rooms: [] }));
-    if (!this.timeline) this.#startAfter(after);
-    const entry = (await listing).rooms.find(own => own.room === this.room);
-    if (!entry) return;
-    this.role = entry.role;
-    if (entry.unread > 0) this.unread = { from: entry.read + 1, to: after };
-    this.#listener.changed();
-  }
-
-  /** @param {number} after */
-  #startAfter(after) {
-    this.timeline = new Timeline(after);
-    this.hasLoadFailed = false;
-    this.#read = Math.min(this.#read, after);
-    this.outbox.advance(after);
-    this.#listener.changed();
-    return this.timeline;
-  }
-
-  /** @param {Item[]} items */
-  #take(items) {
-    const timeline = this.timeline ?? this.#startAfter(items[0].from - 1);
-    for (const item of items) {
-      timeline.take(item);
-      this.outbox.take(item);
-      if (item.kind === 'message') this.#hideTyping(item.user);
-      if (item.act && item.whom === this.client.user && ROLES.includes(item.act)) this.role = item.act;
-    }
-    this.#listener.changed();
-    this.#listener.items(items);
-  }
-
-  /** @param {string} user */
-  #showTyping(user) {
-    this.#hideTyping(user);
-    if (user === this.client.user || this.typing.size >= TYPING_USERS_MAX) return;
-    this.typing.set(user, setTimeout(() => this.#hideTyping(user), TYPING_SHOWN_MS));
-  }
-
-  /** @param {string} user */
-  #hideTyping(user) {
-    clearTimeout(this.typing.get(user));
-    this.typing.delete(user);
-    this.#listener.changed();
-  }
-
-  /** @param {ConnectionChange} change */
-  #connectionChanged(change) {
-    if (this.state === 'ended') return;
-    if (change.state === 'connected') this.state = 'connected';
-    else if (change.state === 'lost') this.state = 'reconnecting';
-    this.tokenUrlFault = 'reason' in change ? tokenUrlFaultIn(change.reason) : '';
-    this.#listener.changed();
-    this.#listener.connection(change);
-    if (change.state === 'ended') this.#end({ code: change.code, message: change.reason });
-  }
-
-  /** @param {Failure} failure */
-  #end(failure) {
-    if (this.state === 'ended') return;
-    this.state = 'ended';
-    this.ending = failure;
-    this.#listener.changed();
-    this.#listener.failed(failure, true);
+  #loadPins() {
+    this.pins.reload().then(() => this.changed(), () => {}); // An older server has no pins.
   }
 
   /**
@@ -213,7 +210,9 @@ export class Conversation {
    * @param {boolean} isShown
    */
   #report(error, isShown) {
-    if (this.state !== 'ended') this.#listener.failed(failureOf(error), isShown);
+    if (this.state === 'ended') return;
+    if (!isShown) this.watcher?.failed(failureOf(error));
+    this.#owner.failed?.(failureOf(error));
   }
 }
 
@@ -221,7 +220,7 @@ export class Conversation {
  * @param {unknown} error
  * @returns {Failure}
  */
-function failureOf(error) {
+export function failureOf(error) {
   const { code = 'Failed', message } = /** @type {Error & {code?: string}} */ (error);
   return { code, message };
 }

@@ -50,3 +50,6 @@ const IME_KEY_CODE = 229;
  * @param {KeyboardEvent} event
  */
 export const isComposing = event => event.isComposing || event.keyCode === IME_KEY_CODE;
+
+/** There the keyboard is on the screen: it comes up with the focus, and has no Shift+Enter. */
+export const isTouchScreen = () => matchMedia('(pointer: coarse)').matches;

@@ -1,26 +1,39 @@
 // The scrolling list of lines. It keeps unchanged lines, the scroll position and the keyboard focus across updates.
 
-import { element } from './dom.js';
+import { element, isTouchScreen } from './dom.js';
 
 /** @import { Row } from './rows.js' */
 
 /** Within so many pixels of the end, the list follows new messages. */
 const END_PX = 40;
-/** Within so many pixels of the start, earlier messages are wanted. */
-const START_PX = 200;
+/** Within so many pixels of the start or the end, more messages are wanted. */
+const NEAR_PX = 200;
+/** A message of which less is on the screen does not count as shown. */
+const SHOWN_PX = 16;
+/** A line that is scrolled to the top has so much of the earlier ones above it. */
+const CONTEXT_PX = 48;
 
 export class LineList {
-  node = element('ol', { part: 'messages', class: 'lines', 'aria-label': 'Messages', tabindex: '-1' });
-  isAtEnd = true;
+  node = element('ol', { part: 'messages', class: 'lines', tabindex: '-1' });
+  /** Whether the list stays at its end when lines are added. */
+  follows = true;
+  /** False while its last line is not the room's last. */
+  #mayFollow = true;
   /** @type {Map<unknown, {inputs: unknown[], node: HTMLElement}>} */
   #lines = new Map();
   /** The one message that the Tab key stops at; the arrow keys reach the others. @type {HTMLElement | undefined} */
   #tabStop;
   #scrollTop = 0;
+  /** The key of the line that the user has been led to. @type {unknown} */
+  #found;
 
-  /** @param {() => void} moved Called when the user scrolls or the size changes. */
-  constructor(moved) {
+  /**
+   * @param {string} label
+   * @param {() => void} moved Called when the user scrolls the list or the page, or the size changes.
+   */
+  constructor(label, moved) {
     const { node } = this;
+    node.ariaLabel = label;
     node.addEventListener('scroll', () => {
       this.#readPosition();
       moved();
@@ -28,20 +41,45 @@ export class LineList {
     node.addEventListener('keydown', event => this.#moveFocus(event));
     node.addEventListener('focusin', event => this.#activate(event.target));
     node.addEventListener('focusout', event => this.#activate(event.relatedTarget));
+    node.addEventListener('click', () => isTouchScreen() && node.querySelector('.active .actions')?.scrollIntoView({ block: 'nearest' }));
     new ResizeObserver(moved).observe(node);
+    new IntersectionObserver(moved, { threshold: [0, 0.25, 0.5, 0.75, 0.99, 1] }).observe(node);
   }
 
   get isVisible() { return this.node.clientHeight > 0; }
 
   get isScrollable() { return this.node.scrollHeight > this.node.clientHeight; }
 
-  get isAtStart() { return this.node.scrollTop < START_PX; }
+  get isNearStart() { return this.node.scrollTop < NEAR_PX; }
 
-  /** @param {Row[]} rows */
-  update(rows) {
+  get isNearEnd() { return this.#distanceToEnd < NEAR_PX; }
+
+  /**
+   * The messages that the user can see; null if the page or the list is hidden, or out of the window.
+   * @returns {import('./read-position.js').Shown | null}
+   */
+  get shown() {
+    if (document.hidden || !this.isVisible || getComputedStyle(this.node).visibility !== 'visible') return null;
+    const box = this.node.getBoundingClientRect();
+    const top = Math.max(box.top, 0);
+    const bottom = Math.min(box.bottom, innerHeight);
+    if (bottom <= top || box.right <= 0 || box.left >= innerWidth) return null;
+    const messages = this.#messages();
+    const first = messages.find(line => line.getBoundingClientRect().bottom > top + SHOWN_PX);
+    const last = messages.findLast(line => line.getBoundingClientRect().bottom < bottom + SHOWN_PX / 2);
+    return { first: Number(first?.dataset.seq ?? Infinity), last: Number(last?.dataset.seq ?? 0) };
+  }
+
+  get #distanceToEnd() { return this.node.scrollHeight - this.node.scrollTop - this.node.clientHeight; }
+
+  /**
+   * @param {Row[]} rows
+   * @param {boolean} isComplete Whether the last row is the room's last.
+   */
+  update(rows, isComplete = true) {
     this.#readPosition();
     const focused = this.node.querySelector(':focus');
-    const anchor = this.isAtEnd ? undefined : this.#messages().find(line => line.offsetTop + line.offsetHeight > this.node.scrollTop);
+    const anchor = this.follows ? undefined : this.#messages().find(line => line.offsetTop + line.offsetHeight > this.node.scrollTop);
     const anchorOffset = (anchor?.offsetTop ?? 0) - this.node.scrollTop;
     const focusedSeq = focused?.closest('li')?.dataset.seq;
 
@@ -49,18 +87,59 @@ export class LineList {
 
     const kept = this.#message(anchor?.dataset.seq);
     if (kept) this.#scrollTo(kept.offsetTop - anchorOffset);
-    else this.scrollToEnd();
+    else if (this.follows) this.#scrollTo(this.node.scrollHeight);
+    this.#mayFollow = isComplete;
+    this.follows = isComplete && (this.follows || (this.isVisible && this.#distanceToEnd < 1));
+    this.#lines.get(this.#found)?.node.classList.add('found');
     if (focused && !this.node.querySelector(':focus')) this.#refocus(this.#message(focusedSeq), focused.getAttribute('data-key'));
     this.#activate(this.node.querySelector(':focus'));
   }
 
   scrollToEnd() {
-    this.isAtEnd = true;
+    this.follows = this.#mayFollow;
     this.#scrollTo(this.node.scrollHeight);
   }
 
-  /** @param {number} seq */
-  reveal(seq) { this.#message(`${seq}`)?.focus(); }
+  /**
+   * @param {unknown} key
+   * @returns {boolean} Whether there is such a line.
+   */
+  scrollToTopOf(key) {
+    const line = this.#lines.get(key)?.node;
+    if (line) this.#jumpTo(line.offsetTop - CONTEXT_PX);
+    return line !== undefined;
+  }
+
+  /**
+   * Leads the user to a message.
+   * @param {number} seq
+   * @returns {boolean} Whether there is such a line.
+   */
+  reveal(seq) {
+    const line = this.#message(`${seq}`);
+    if (!line) return false;
+    this.#lines.get(this.#found)?.node.classList.remove('found');
+    this.#found = seq;
+    line.classList.add('found');
+    this.#jumpTo(line.offsetTop - Math.max(0, this.node.clientHeight - line.offsetHeight) / 2);
+    line.focus({ preventScroll: true });
+    return true;
+  }
+
+  /** Scrolls to where the list was last. */
+  restore() { this.#scrollTo(this.follows ? this.node.scrollHeight : this.#scrollTop); }
+
+  clear() {
+    this.#found = undefined;
+    this.update([]);
+    this.follows = true;
+  }
+
+  /** @param {number} top */
+  #jumpTo(top) {
+    this.#scrollTo(top);
+    this.follows = this.#mayFollow && this.#distanceToEnd < 1;
+  }
 
   /** @param {Row[]} rows */
   #reconcile(rows) {
@@ -77,12 +156,12 @@ export class LineList {
     }
   }
 
-  /** Only scrolling changes `isAtEnd`; content that grows does not. */
+  /** Only scrolling ends the following; content that grows does not. */
   #readPosition() {
-    const { scrollTop, scrollHeight, clientHeight } = this.node;
+    const { scrollTop } = this.node;
     if (scrollTop === this.#scrollTop || !this.isVisible) return;
     this.#scrollTop = scrollTop;
-    this.isAtEnd = scrollHeight - scrollTop - clientHeight < END_PX;
+    this.follows = this.#mayFollow && this.#distanceToEnd < END_PX;
   }
 
   /** @param {number} top */
@@ -115,6 +194,7 @@ export class LineList {
       this.#tabStop.classList.remove('active');
     }
     this.#tabStop = tabStop;
+    this.node.tabIndex = !tabStop && this.#lines.size > 0 ? 0 : -1; // Events alone can be scrolled by keyboard too.
     tabStop?.setAttribute('tabindex', '0');
     tabStop?.classList.toggle('active', tabStop === active);
   }

@@ -9,7 +9,7 @@ import { ClusterClientError } from '../actor-cluster-client.js';
  * @property {Draft} draft
  * @property {number} at
  * @property {number} seq 0 until the server has stored the message.
- * @property {string | null} rejection The reason; null unless the message was rejected.
+ * @property {{code: string, message: string} | null} rejection The reason; null unless the message was rejected.
  */
 
 const ENTRIES_MAX = 50;
@@ -33,6 +33,8 @@ export class Outbox {
     this.#changed = changed;
   }
 
+  get isSending() { return this.entries.some(entry => entry.rejection === null); }
+
   /** @param {Draft} draft Sending a rejected draft again replaces its entry. */
   async send(draft) {
     this.discard(draft);
@@ -51,7 +53,7 @@ export class Outbox {
       this.advance(this.#head);
       return result;
     } catch (error) {
-      this.#reject(entry, /** @type {Error} */ (error).message);
+      this.#reject(entry, /** @type {ClusterClientError} */ (error));
       throw error;
     } finally {
       this.#changed();
@@ -81,7 +83,7 @@ export class Outbox {
 
   /**
    * @param {Outgoing} entry It may be gone already, if the same text came from another device.
-   * @param {string} reason
+   * @param {{code: string, message: string}} reason
    */
   #reject(entry, reason) {
     entry.rejection = reason;

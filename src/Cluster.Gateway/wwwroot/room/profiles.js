@@ -1,39 +1,66 @@
 // A bounded cache of display names and avatars, which asks the server for those that it lacks.
 
+import { guestNameOf } from '../actor-cluster-guests.js';
+import { folded } from './mentions.js';
+import { wordsFor } from './words.js';
+
 /** @import { ClusterClient, UserProfile } from '../actor-cluster-client.js' */
 
 const CACHED_MAX = 2000;
 const BATCH = 100;
 
 export class Profiles {
+  /** Grows whenever a profile has changed. */
+  version = 0;
   #client;
   #changed;
+  #words;
   /** @type {Map<string, UserProfile>} */
   #cache = new Map();
+  /** The users who need not be asked for. @type {Set<string>} */
+  #fresh = new Set();
+  /** The users whose display name another user has too. @type {Set<string>} */
+  #ambiguous = new Set();
   /** @type {Set<string>} */
   #wanted = new Set();
   #isAsking = false;
 
   /**
-   * @param {ClusterClient} client
+   * @param {ClusterClient} client Its `onProfiles` is taken.
    * @param {() => void} changed
+   * @param {import('./words.js').Words} words
    */
-  constructor(client, changed) {
+  constructor(client, changed, words = wordsFor('en')) {
     this.#client = client;
     this.#changed = changed;
+    this.#words = words;
+    client.onProfiles = users => this.expire(users);
   }
 
+  get all() { return [...this.#cache.values()]; }
+
   /**
-   * The user's display name, or their id until the server has described them.
+   * The user's display name, or their id until the server has described them. Equal names get the id as well.
    * @param {string} user Empty for the server.
    */
   nameOf(user) {
-    if (user === '') return 'System';
-    if (!this.#cache.has(user) && this.#wanted.size < CACHED_MAX) {
-      this.#wanted.add(user);
-      if (!this.#isAsking) this.#ask();
-    }
-    return this.cached(user).displayName || user;
+    const { t } = this.#words;
+    if (user === '') return t('System');
+    const guest = guestNameOf(user);
+    if (guest !== null) return t('{name} (guest)', { name: guest });
+    this.#want(user);
+    const { displayName, ambiguous, locked } = this.cached(user);
+    const plain = displayName || user;
+    const name = (ambiguous || this.#ambiguous.has(user)) && plain !== user ? `${plain} (${user})` : plain;
+    return locked ? t('{name} (locked)', { name }) : name;
+  }
+
+  /**
+   * Has those that are shown asked for again. Call it for all after a reconnect.
+   * @param {string[]} users
+   */
+  expire(users = [...this.#fresh]) {
+    if (users.filter(user => this.#fresh.delete(user)).length > 0) this.#changed();
   }
 
   /**
@@ -42,20 +69,56 @@ export class Profiles {
    */
   cached(user) { return this.#cache.get(user) ?? { user, displayName: user }; }
 
+  /** @param {string} user */
+  #want(user) {
+    if (this.#fresh.has(user) || this.#wanted.size >= CACHED_MAX) return;
+    this.#fresh.add(user);
+    this.#wanted.add(user);
+    if (!this.#isAsking) this.#ask();
+  }
+
   async #ask() {
     this.#isAsking = true;
     await Promise.resolve(); // Collects the users of all lines that are being drawn.
     while (this.#wanted.size > 0) {
       const users = [...this.#wanted].slice(0, BATCH);
+      for (const user of users) this.#wanted.delete(user);
       // An older server does not know the query; the ids are shown then.
-      const { profiles } = await this.#client.users(users).catch(() => ({ profiles: [] }));
-      for (const user of users) {
-        this.#wanted.delete(user);
-        this.#cache.set(user, profiles.find(profile => profile.user === user) ?? { user, displayName: user });
-      }
-      for (const oldest of [...this.#cache.keys()].slice(0, -CACHED_MAX)) this.#cache.delete(oldest);
-      if (profiles.length > 0) this.#changed();
+      const { profiles } = await this.#client.users(users).catch(() => ({ profiles: users.map(user => this.cached(user)) }));
+      this.#keep(users.map(user => profiles.find(profile => profile.user === user) ?? { user, displayName: user }));
     }
     this.#isAsking = false;
   }
+
+  /** @param {UserProfile[]} profiles */
+  #keep(profiles) {
+    const isChanged = profiles.some(profile => JSON.stringify(profile) !== JSON.stringify(this.#cache.get(profile.user)));
+    for (const profile of profiles) {
+      this.#cache.delete(profile.user); // The order is that of the last query.
+      this.#cache.set(profile.user, profile);
+    }
+    for (const oldest of [...this.#cache.keys()].slice(0, -CACHED_MAX)) {
+      this.#cache.delete(oldest);
+      this.#fresh.delete(oldest);
+    }
+    if (!isChanged) return;
+    this.#ambiguous = ambiguousIn(this.all);
+    this.version++;
+    this.#changed();
+  }
+}
+
+/** @param {string} name */
+export const initialOf = name => ([...name.replace(/^@/, '')][0] ?? '').toUpperCase();
+
+/** @param {string} user */
+export const hueOf = user => [...user].reduce((sum, character) => (sum * 31 + (character.codePointAt(0) ?? 0)) % 360, 0);
+
+/** @param {UserProfile[]} profiles */
+function ambiguousIn(profiles) {
+  const names = profiles.map(({ user, displayName }) => folded(displayName || user));
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return new Set(profiles.filter((_, index) => counts.get(names[index]) !== 1).map(({ user }) => user));
 }

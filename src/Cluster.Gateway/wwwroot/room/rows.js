@@ -1,58 +1,91 @@
-// Decides which lines a conversation has, and what each of them depends on.
+// Decides which lines a list has, and what each of them depends on.
 
-import { dividerLine, eventLine, messageLine, outgoingLine } from './lines.js';
+import { eventLine } from './events.js';
+import { dividerLine, messageLine, outgoingLine } from './lines.js';
+import { hasAtSign } from './mentions.js';
+import { unreadIn } from './read-position.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
-/** @import { LineContext } from './lines.js' */
+/** @import { LineContext, Surroundings } from './lines.js' */
 /**
  * @typedef {object} Row
- * @property {unknown} key Identifies the line from one update to the next.
+ * @property {unknown} key Identifies the line from one update to the next: a sequence number, or `UNREAD`.
  * @property {unknown[]} inputs The line is drawn again when one of them changes.
  * @property {() => HTMLElement} draw
  */
 
+/** The key of the line "New". */
+export const UNREAD = 'unread';
+
 const CONTINUES_WITHIN_MS = 5 * 60 * 1000;
 
-/** @param {Item} item */
-const dayOf = item => new Date(item.at).toDateString();
-
 /**
+ * @param {Item[]} items
+ * @param {import('./outbox.js').Outgoing[]} outgoing
  * @param {LineContext} context
  * @returns {Row[]}
  */
-export function rowsOf(context) {
-  const { timeline, outbox, unread, client } = context.conversation;
-  const items = timeline?.items ?? [];
-  const firstUnread = items.find(item => item.seq >= unread.from && item.seq <= unread.to
-    && item.kind === 'message' && item.user !== client.user);
+export function rowsOf(items, outgoing, context) {
+  const { conversation, place, words: { t, formats } } = context;
+  const isRoom = place === 'room';
+  const firstNew = isRoom ? firstNewOf(conversation) : undefined;
+  const replies = isRoom ? replyLabelsOf(items, context) : new Map();
+  const pinned = new Set(conversation.pins.items.map(item => item.seq));
+  const days = items.map(item => new Date(item.at).toDateString());
   const rows = items.flatMap((item, index) => {
     const previous = items[index - 1];
     /** @type {Row[]} */
     const dividers = [];
-    if (!previous || dayOf(previous) !== dayOf(item)) {
-      const draw = () => dividerLine(new Date(item.at).toLocaleDateString([], { dateStyle: 'full' }), 'day');
-      dividers.push({ key: `day ${item.seq}`, inputs: [dayOf(item)], draw });
+    if (days[index - 1] !== days[index]) {
+      dividers.push({ key: `day ${item.seq}`, inputs: [days[index]], draw: () => dividerLine(formats.day.format(item.at), 'day') });
     }
-    if (item === firstUnread) dividers.push({ key: 'unread', inputs: [], draw: () => dividerLine('New', 'unread') });
-    const continues = dividers.length === 0 && previous.kind === 'message' && previous.user === item.user
+    if (item === firstNew) dividers.push({ key: UNREAD, inputs: [], draw: () => dividerLine(t('New'), 'unread') });
+    const isPinned = pinned.has(item.seq) && !item.deleted;
+    const continues = dividers.length === 0 && !isPinned && previous.kind === 'message' && previous.user === item.user
       && item.at - previous.at < CONTINUES_WITHIN_MS;
-    return [...dividers, itemRow(item, continues, context)];
+    return [...dividers, itemRow(item, { continues, isPinned, replies: replies.get(item.seq) ?? '' }, context)];
   });
-  for (const entry of outbox.entries) rows.push({ key: entry, inputs: [entry.rejection], draw: () => outgoingLine(entry, context) });
+  for (const entry of outgoing) rows.push({ key: entry, inputs: [entry.rejection], draw: () => outgoingLine(entry, context) });
   return rows;
 }
 
 /**
+ * A window that begins later does not have the first new message.
+ * @param {import('./conversation.js').Conversation} conversation
+ */
+function firstNewOf({ pager: { timeline }, newAfter, client }) {
+  return timeline && timeline.from <= newAfter + 1 ? unreadIn(timeline.items, newAfter, client.user)[0] : undefined;
+}
+
+/**
+ * Replies follow their message, so the count is exact if the window reaches the room's end.
+ * @param {Item[]} items
+ * @param {LineContext} context
+ */
+function replyLabelsOf(items, { conversation, words: { t } }) {
+  /** @type {Map<number, number>} */
+  const counts = new Map();
+  for (const { reply, deleted } of items) if (reply && !deleted) counts.set(reply, (counts.get(reply) ?? 0) + 1);
+  const labelOf = (/** @type {number} */ count) =>
+    (conversation.pager.timeline?.hasLater ? t('{count}+ replies', { count }) : t('{count} reply|{count} replies', { count }));
+  return new Map([...counts].map(([seq, count]) => [seq, labelOf(count)]));
+}
+
+/**
  * @param {Item} item
- * @param {boolean} continues
+ * @param {Surroundings} surroundings
  * @param {LineContext} context
  * @returns {Row}
  */
-function itemRow(item, continues, context) {
-  const { timeline, profiles, role } = context.conversation;
-  const quoted = item.reply ? timeline?.find(item.reply) : undefined;
+function itemRow(item, surroundings, context) {
+  const { conversation } = context;
+  const { profiles, mayModerate, isReadOnly } = conversation;
+  const quoted = item.reply ? conversation.find(item.reply) : undefined;
   const names = [item.user, item.whom, quoted?.user].map(user => user && profiles.nameOf(user));
   if (item.kind !== 'message') return { key: item.seq, inputs: [item, ...names], draw: () => eventLine(item, context) };
-  const inputs = [item, quoted, continues, role, context.renderMessage, profiles.cached(item.user).avatarUrl, ...names];
-  return { key: item.seq, inputs, draw: () => messageLine(item, continues, context) };
+  const inputs = [
+    item, quoted, ...Object.values(surroundings), ...names, mayModerate, isReadOnly, context.renderMessage,
+    profiles.cached(item.user).avatarUrl, hasAtSign(item.text ?? '') && profiles.version,
+  ];
+  return { key: item.seq, inputs, draw: () => messageLine(item, surroundings, context) };
 }

@@ -4,7 +4,7 @@ import { directRoom, privateRoom } from '../actor-cluster-client.js';
 
 /** @import { AccessTokenCallback, ClusterClientOptions } from '../actor-cluster-client.js' */
 
-export const ATTRIBUTES = ['room', 'private', 'direct', 'server', 'path', 'token-url', 'user'];
+export const ATTRIBUTES = ['room', 'private', 'direct', 'server', 'path', 'token-url', 'user', 'markdown', 'lang'];
 
 /** After a long time offline the element loads the newest page, not all that it missed. */
 const MISSED_ITEMS_MAX = 200;

@@ -1,4 +1,4 @@
-// The element's styles. A constructed style sheet needs no second request, and no exception in a content security policy.
+// The room view's styles. A constructed style sheet needs no second request, and no exception in a content security policy.
 
 const CSS = `
 :host {
@@ -32,10 +32,25 @@ a { color: inherit; }
 }
 .status { padding: .4em 1em; font-size: .9em; text-align: center; background: var(--_bubble); }
 .status button, .reason button { text-decoration: underline; }
-.error { padding: 0 1em .4em; font-size: .9em; color: var(--_error); overflow-wrap: anywhere; }
-.error:empty { padding: 0; }
+.error, .limit { padding: 0 .7em .5em; font-size: .9em; color: var(--_error); overflow-wrap: anywhere; }
+.limit { padding-inline: 0; }
+.error:empty, .limit:empty { padding: 0; }
 .typing { height: 1.7em; padding: 0 1.2em; font-size: .8em; color: var(--_muted); overflow: hidden; }
-.note { font-size: .85em; opacity: .85; }
+.note { font-size: .85em; }
+
+.panes { position: relative; flex: 1; min-height: 0; display: flex; }
+.pane { flex: 1; min-width: 0; display: flex; flex-direction: column; }
+.panel { flex: 0 1 24em; border-inline-start: 1px solid var(--_border); }
+.covered .room { visibility: hidden; }
+.covered .panel { position: absolute; inset: 0; border: 0; }
+.title { display: flex; align-items: center; justify-content: space-between; padding-inline-start: 1em; font-weight: 600; }
+.title span { outline: none; }
+.title button { width: 2.75em; height: 2.75em; }
+.title, .bar { flex: none; border-bottom: 1px solid var(--_border); }
+.bar { padding: .4em 1em; font-size: .85em; text-align: start; border-radius: 0; }
+button.bar:enabled:hover { background: var(--_bubble); }
+.missed { display: flex; justify-content: space-between; padding: 0; color: var(--_on-accent); background: var(--_accent); }
+.missed button { padding: .5em 1em; font-weight: 600; outline-color: var(--_on-accent); }
 
 .history { position: relative; flex: 1; min-height: 0; display: flex; }
 .earlier, .newest {
@@ -58,11 +73,12 @@ a { color: inherit; }
 .message.own { align-items: end; }
 .message.system { align-items: center; }
 .message.continues { margin-top: 1px; }
+.message.found { background: color-mix(in srgb, var(--_accent) 8%, transparent); }
 .head { font-size: .8em; color: var(--_muted); margin: 0 .3em .15em; overflow-wrap: anywhere; }
 .author { font-weight: 600; color: var(--_text); }
 .avatar {
   position: absolute; inset-inline-start: 1em; top: 1.35em; width: 2em; height: 2em; line-height: 2em; overflow: hidden;
-  text-align: center; font-weight: 600; color: #fff; background: hsl(var(--_hue) 45% 36%); border-radius: 50%;
+  text-align: center; font-weight: 600; color: #fff; background: oklch(45% .1 var(--_hue)); border-radius: 50%;
 }
 .avatar img { position: absolute; inset: 0; width: 100%; height: 100%; object-fit: cover; }
 .own .avatar, .system .avatar, .continues .avatar { display: none; }
@@ -73,26 +89,43 @@ a { color: inherit; }
 .own .bubble { color: var(--_on-accent); background: var(--_accent); }
 .own .bubble :focus-visible { outline-color: var(--_on-accent); }
 .system .bubble { font-size: .9em; background: none; border: 1px dashed var(--_border); }
-.pending .bubble { opacity: .7; }
+.mention .bubble { background: color-mix(in srgb, var(--_accent) 16%, var(--_background)); }
+.pending .note { color: var(--_muted); }
 .rejected .bubble { color: var(--_text); background: none; border: 1px solid var(--_error); }
 .reason { font-size: .85em; color: var(--_error); text-align: end; overflow-wrap: anywhere; }
 .text { white-space: pre-wrap; }
+.text :is(pre, blockquote) { margin: .2em 0; }
+.text blockquote { padding-inline-start: .6em; border-inline-start: 3px solid; }
+.text code { font: .9em/1.45 ui-monospace, monospace; }
+.text :not(pre) > code, .text > code, .text pre { padding: .1em .3em; background: #8882; border-radius: 4px; }
+.own .text :not(pre) > code, .own .text > code, .own .text pre { background: #0002; }
+.text pre { padding: .4em .6em; font: inherit; white-space: pre-wrap; }
+.at { font-weight: 600; }
+.replies { padding-inline: .3em; font-size: .85em; font-weight: 600; text-decoration: underline; }
 .quote {
-  display: block; max-width: 100%; margin-bottom: .25em; padding: 0 .5em; font-size: .85em; text-align: start; opacity: .9;
+  display: block; max-width: 100%; margin-bottom: .25em; padding: 0 .5em; font-size: .85em; text-align: start;
   overflow: hidden; white-space: nowrap; text-overflow: ellipsis; border-inline-start: 3px solid; border-radius: 0;
 }
 .file { display: block; max-width: 100%; padding: .2em 0; text-align: start; text-decoration: underline; }
-.file img { display: block; width: 14em; max-width: 100%; height: 9em; object-fit: cover; border-radius: 6px; }
+.file img { display: block; width: 14em; max-width: 100%; height: 9em; object-fit: contain; object-position: left; border-radius: 6px; }
 .reactions { display: flex; flex-wrap: wrap; gap: .25em; }
 .reactions button { margin-top: .2em; padding: 0 .5em; font-size: .85em; border: 1px solid var(--_border); border-radius: 1em; }
 .reactions [aria-pressed="true"] { border-color: var(--_accent); background: color-mix(in srgb, var(--_accent) 12%, transparent); }
 .actions {
-  display: none; position: absolute; z-index: 1; top: -.9em; inset-inline-end: 1em; padding: 2px; font-size: .85em;
+  display: none; flex-wrap: wrap; position: absolute; z-index: 1; top: -.9em; inset-inline-end: 1em;
+  max-width: calc(100% - 2em); padding: 2px; font-size: .85em;
   background: var(--_background); border: 1px solid var(--_border); border-radius: 8px; box-shadow: 0 2px 6px #0002;
 }
 .own .actions { inset-inline: 1em auto; }
 .actions button:hover, .attach:hover { background: var(--_bubble); }
-.message:hover .actions, .message.active .actions { display: flex; }
+.more { display: flex; flex-wrap: wrap; width: 0; min-width: 100%; border-top: 1px solid var(--_border); }
+.message.active .actions { display: flex; z-index: 2; }
+@media (hover: hover) { .message:hover .actions { display: flex; } }
+@media (pointer: coarse) {
+  .actions { top: 100%; }
+  .actions button, .chip button, .bar { min-width: 2.75em; min-height: 2.75em; }
+  .row textarea { font-size: max(1em, 16px); }
+}
 
 .composer { padding: .6em; border-top: 1px solid var(--_border); }
 .context { display: flex; flex-wrap: wrap; gap: .3em; }
@@ -100,7 +133,14 @@ a { color: inherit; }
   margin-bottom: .5em; padding-inline-start: .7em; font-size: .85em; background: var(--_bubble);
   border-radius: 1em; overflow-wrap: anywhere;
 }
-.row { display: flex; align-items: end; gap: .4em; }
+.completion {
+  position: absolute; z-index: 3; bottom: 100%; max-width: 100%; margin: 0 0 .3em; padding: .25em; list-style: none;
+  background: var(--_background); border: 1px solid var(--_border); border-radius: 8px; box-shadow: 0 2px 6px #0002;
+}
+.completion li { padding: .3em .6em; border-radius: 6px; cursor: pointer; overflow-wrap: anywhere; }
+.completion [aria-selected="true"] { background: color-mix(in srgb, var(--_accent) 16%, var(--_background)); }
+::placeholder { color: var(--_muted); opacity: 1; }
+.row { position: relative; display: flex; align-items: end; gap: .4em; }
 .row textarea, .row button { min-height: 2.5em; border-radius: calc(var(--_radius) * .75); }
 .row textarea {
   flex: 1; min-width: 0; max-height: 8em; padding: .48em .7em; font: inherit; color: inherit; background: none;

@@ -1,88 +1,122 @@
-// The shadow DOM of <actor-cluster-room>: shows a conversation, and passes the user's actions to it.
+// The room view, in a shadow root of its own: shows a conversation, and passes the user's actions to it.
 
-import { Composer } from './composer.js';
-import { button, element, isolated, setText } from './dom.js';
-import { LineList } from './list.js';
-import { rowsOf } from './rows.js';
+import { button, element, isTouchScreen, isolated, setText } from './dom.js';
+import { RoomPane } from './room-pane.js';
+import { SidePane } from './side-pane.js';
 import { styleSheet } from './styles.js';
+import { unformatted } from './text.js';
 
 /** @import { Conversation } from './conversation.js' */
-/** @import { Draft } from './outbox.js' */
+/** @import { Words } from './words.js' */
+/**
+ * @typedef {object} ViewOptions
+ * @property {Words} words
+ * @property {import('./drafts.js').Drafts} drafts
+ * @property {boolean} hasMarkdown
+ * @property {() => void} [reconnect] Offered when the conversation has ended.
+ * @property {(seq: number) => unknown} [link] Copies a link to a message.
+ * @property {(isOpen: boolean) => void} [panelToggled] The user has opened or closed the thread or the pinned messages.
+ */
 
 const ANNOUNCED_MAX = 5;
-/** A list that does not scroll, such as one of unlimited height, loads no more than about so many items by itself. */
-const UNSCROLLED_ITEMS_MAX = 100;
-const STATES = { connecting: 'Connecting…', connected: '', reconnecting: 'Connection lost. Reconnecting…', ended: '' };
-const ENDINGS = new Map(Object.entries({
-  NoUser: 'You are not signed in.',
-  Expired: 'Your sign-in has expired.',
-  OtherUser: 'Another user has signed in.',
-  Unreachable: 'The chat server cannot be reached.',
-}));
+/** Below this width the panel covers the room. */
+const NARROW_PX = 700;
 
 export class View {
   /** @type {import('../actor-cluster-room.js').MessageRenderer | null} */
   renderMessage = null;
+  #options;
   /** @type {Conversation | null} */
   #conversation = null;
-  /** The room that the composer's text was written for. */
-  #room = '';
   #isUpdateDue = false;
-  #list = new LineList(() => this.update());
+  #frame;
+  #room;
+  #side;
   #status = element('span', { role: 'status' });
   #banner = element('div', { part: 'status', class: 'status' }, this.#status);
+  #reconnect;
   #notice = element('div', { part: 'error', class: 'error', role: 'alert' });
-  #typing = element('div', { part: 'typing', class: 'typing' });
   /** Screen readers hear new messages from here. The list is no live region, or they would also hear each page of history. */
   #announcements = element('div', { class: 'unseen', role: 'log', 'aria-live': 'polite' });
-  #earlier = button('Load earlier messages', () => this.#conversation?.load('earlier'), { class: 'earlier' });
-  #newest = button('Jump to newest', () => this.#showNewest(), { class: 'newest' });
-  #reconnect;
-  #composer = new Composer({
-    send: (draft, replaced) => this.#send(draft, replaced),
-    edit: (seq, text) => this.#edit(seq, text),
-    typing: () => this.#conversation?.reportTyping(),
-    notify: message => this.notify(message),
-  });
-  #onVisibilityChange = () => this.update();
+  #onVisibilityChange = () => {
+    if (document.hidden) this.#conversation?.position.flush();
+    this.update();
+  };
 
   /**
-   * @param {ShadowRoot} root
-   * @param {() => void} reconnect
+   * @param {ShadowRoot} root Its content is replaced.
+   * @param {ViewOptions} options
    */
-  constructor(root, reconnect) {
-    this.#reconnect = button('Reconnect', reconnect);
-    this.#banner.append(this.#reconnect);
-    const frame = element('section', { class: 'frame', 'aria-label': 'Chat' },
-      this.#banner, element('div', { class: 'history' }, this.#earlier, this.#list.node, this.#newest),
-      this.#typing, this.#notice, this.#composer.node, this.#announcements);
-    frame.addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());
-    frame.addEventListener('drop', event => {
+  constructor(root, options) {
+    const { words, drafts, reconnect } = options;
+    const paneOptions = { words, drafts, notify: this.notify.bind(this), update: this.update.bind(this) };
+    this.#options = options;
+    this.#room = new RoomPane(paneOptions, () => this.#openPanel(conversation => (conversation.panel = conversation.pins)));
+    this.#side = new SidePane(paneOptions, () => this.closePanel());
+    this.#reconnect = this.#banner.appendChild(button(words.t('Reconnect'), () => reconnect?.()));
+    this.#frame = element('section', { part: 'frame', class: 'frame', lang: words.language, 'aria-label': words.t('Chat') },
+      this.#banner, element('div', { class: 'panes' }, this.#room.node), this.#notice, this.#announcements);
+    this.#frame.addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());
+    this.#frame.addEventListener('drop', event => {
       if (!event.dataTransfer?.files.length) return;
       event.preventDefault();
-      this.#composer.addFiles(event.dataTransfer.files);
+      this.addFiles(event.dataTransfer.files, event.target instanceof Node && this.#side.node.contains(event.target));
     });
     root.adoptedStyleSheets = [styleSheet()];
-    root.append(frame);
+    root.replaceChildren(this.#frame);
   }
+
+  get hasPanel() { return Boolean(this.#conversation?.panel); }
 
   /** @param {Conversation | null} conversation */
   show(conversation) {
+    const former = this.#conversation;
+    if (former) {
+      former.position.flush();
+      former.watcher = former.panel = null;
+    }
     this.#conversation = conversation;
-    if (conversation && conversation.room !== this.#room) this.#composer.clear();
-    this.#room = conversation?.room ?? this.#room;
-    if (conversation) document.addEventListener('visibilitychange', this.#onVisibilityChange);
-    else document.removeEventListener('visibilitychange', this.#onVisibilityChange);
+    if (conversation) {
+      conversation.watcher = {
+        changed: () => this.update(),
+        items: items => this.#announce(items),
+        failed: failure => this.notify(this.#options.words.explain(failure)),
+      };
+      document.addEventListener('visibilitychange', this.#onVisibilityChange);
+    } else {
+      document.removeEventListener('visibilitychange', this.#onVisibilityChange);
+    }
     this.#announcements.replaceChildren();
-    this.#list.update([]);
+    this.#side.node.remove();
+    this.#frame.classList.remove('covered');
+    this.#room.show(conversation);
     this.notify('');
     this.update();
   }
 
-  /** A browser resets the scroll position of an element that is moved. */
-  inserted() {
-    this.#list.scrollToEnd();
+  focus() { this.#room.composer.focus(); }
+
+  /** Call it after the view's host was moved in the page. */
+  moved() {
+    this.#room.moved();
     this.update();
+  }
+
+  /**
+   * @param {FileList} files
+   * @param {boolean} isOnPanel They go to an open thread then, and also if it covers the room.
+   */
+  addFiles(files, isOnPanel = false) {
+    const isForThread = this.#conversation?.panel?.root && (isOnPanel || this.#isCovered);
+    (isForThread ? this.#side : this.#room).composer.addFiles(files);
+  }
+
+  closePanel() {
+    if (!this.#conversation?.panel) return;
+    this.#conversation.panel = null;
+    this.#draw();
+    if (!isTouchScreen()) this.focus();
+    this.#options.panelToggled?.(false);
   }
 
   /** Draws once for all changes of the current task. */
@@ -98,12 +132,31 @@ export class View {
   /** @param {string} message Empty to remove it. */
   notify(message) { this.#notice.textContent = message; }
 
+  get #isCovered() { return this.hasPanel && this.#frame.clientWidth < NARROW_PX; }
+
+  /** @param {(conversation: Conversation) => unknown} open */
+  #openPanel(open) {
+    if (!this.#conversation) return;
+    const wasOpen = this.hasPanel;
+    open(this.#conversation);
+    this.#draw();
+    this.#side.focus();
+    if (!wasOpen) this.#options.panelToggled?.(true);
+  }
+
+  /** @param {number} seq */
+  #reveal(seq) {
+    if (this.#isCovered) this.closePanel();
+    this.#conversation?.open(seq);
+  }
+
   /** @param {import('../actor-cluster-client.js').Item[]} items */
-  announce(items) {
+  #announce(items) {
     const conversation = this.#conversation;
     const messages = items.filter(item => item.kind === 'message' && item.user !== conversation?.client.user);
     for (const { user, text } of messages.slice(-ANNOUNCED_MAX)) {
-      this.#announcements.append(element('p', {}, isolated(conversation?.profiles.nameOf(user) ?? user), ': ', text));
+      const name = isolated(conversation?.profiles.nameOf(user) ?? user);
+      this.#announcements.append(element('p', {}, name, ': ', unformatted(text ?? '', this.#options.hasMarkdown)));
       if (this.#announcements.childElementCount > ANNOUNCED_MAX) this.#announcements.firstElementChild?.remove();
     }
     if (items.some(item => item.kind === 'deleted')) this.#announcements.replaceChildren();
@@ -111,103 +164,43 @@ export class View {
 
   #draw() {
     const conversation = this.#conversation;
-    const { state = 'ended', ending, timeline, tokenUrlFault } = conversation ?? {};
-    const status = ending ? ENDINGS.get(ending.code) ?? ending.message : STATES[state];
-    setText(this.#status, tokenUrlFault ? `Signing in to the chat failed: ${tokenUrlFault}` : status);
-    this.#banner.dataset.state = state;
+    const { words, hasMarkdown, link, reconnect } = this.#options;
+    setText(this.#status, conversation ? statusOf(conversation, words) : '');
+    this.#banner.dataset.state = conversation?.state ?? 'ended';
     this.#banner.classList.toggle('unseen', this.#status.textContent === '');
-    this.#reconnect.hidden = !ending;
-    this.#composer.disabled = state === 'ended';
-    this.#typing.replaceChildren(...conversation ? typingOf(conversation) : []);
-    this.#list.update(conversation ? rowsOf(this.#contextOf(conversation)) : []);
-    this.#newest.hidden = this.#list.isAtEnd && !timeline?.hasLater;
-    const isLoading = this.#follow();
-    this.#earlier.hidden = isLoading || state !== 'connected' || !timeline?.hasEarlier || !this.#list.isAtStart;
-  }
-
-  /** Loads the page that the user has scrolled to, and marks what they see as read. Returns whether a page is being loaded. */
-  #follow() {
-    const conversation = this.#conversation;
-    const list = this.#list;
-    if (!conversation?.timeline || conversation.state !== 'connected' || !list.isVisible) return false;
-    const { hasEarlier, hasLater, items } = conversation.timeline;
-    if (list.isAtEnd && !document.hidden) conversation.markRead();
-    if (conversation.hasLoadFailed || (!list.isScrollable && items.length >= UNSCROLLED_ITEMS_MAX)) return false;
-    const side = hasEarlier && list.isAtStart ? 'earlier' : hasLater && list.isAtEnd ? 'later' : null;
-    if (side === 'later') list.isAtEnd = false; // The user reads on from where they are.
-    if (side) conversation.load(side);
-    return side !== null;
-  }
-
-  #showNewest() {
-    this.#conversation?.showNewest();
-    this.#list.scrollToEnd();
-    this.#composer.focus();
-    this.update();
-  }
-
-  /**
-   * @param {Draft} draft
-   * @param {Draft | null} replaced
-   */
-  async #send(draft, replaced) {
-    const conversation = this.#conversation;
+    this.#reconnect.hidden = !conversation?.ending || !reconnect;
     if (!conversation) return;
-    if (replaced) conversation.outbox.discard(replaced);
-    this.notify('');
-    this.#showNewest();
-    try {
-      await conversation.send(draft);
-    } catch {
-      // The conversation has reported it. The text box cannot hold a draft's type and data.
-      if (conversation.room !== this.#room || draft.type !== undefined || draft.data !== undefined) return;
-      const quoted = conversation.timeline?.find(draft.reply);
-      this.#composer.restore(draft, quoted ? conversation.profiles.nameOf(quoted.user) : 'an earlier message');
-    }
-  }
-
-  /**
-   * @param {number} seq
-   * @param {string} text
-   */
-  async #edit(seq, text) {
-    const conversation = this.#conversation;
-    this.notify('');
-    return conversation !== null && conversation.attempt(conversation.client.edit(conversation.room, seq, text));
-  }
-
-  /**
-   * @param {Conversation} conversation
-   * @returns {import('./lines.js').LineContext}
-   */
-  #contextOf(conversation) {
-    const composer = this.#composer;
-    return {
+    if (!conversation.panel) this.#side.node.remove();
+    else if (!this.#side.node.parentNode) this.#room.node.after(this.#side.node);
+    this.#frame.classList.toggle('covered', this.#isCovered);
+    /** @type {import('./lines.js').ViewContext} */
+    const context = {
       conversation,
+      words,
+      hasMarkdown,
+      link,
       renderMessage: this.renderMessage,
-      reveal: seq => this.#list.reveal(seq),
-      reply: item => {
-        composer.startReply(item.seq, conversation.profiles.nameOf(item.user));
-        composer.focus();
-      },
-      edit: item => {
-        composer.startEdit(item.seq, item.text ?? '');
-        composer.focus();
-      },
-      resolve: (draft, action) => {
-        composer.forget(draft);
-        composer.focus();
-        if (action === 'retry') this.#send(draft, null);
-        else conversation.outbox.discard(draft);
-      },
+      reveal: seq => this.#reveal(seq),
+      openThread: root => this.#openPanel(() => conversation.openThread(root)),
     };
+    this.#side.draw(context);
+    this.#room.draw(context);
   }
 }
 
-/** @param {Conversation} conversation */
-function typingOf({ typing, profiles }) {
-  if (typing.size === 0) return [];
-  if (typing.size > 2) return ['Several people are typing…'];
-  const [first, second] = [...typing.keys()].map(user => isolated(profiles.nameOf(user)));
-  return second ? [first, ' and ', second, ' are typing…'] : [first, ' is typing…'];
+/**
+ * @param {Conversation} conversation
+ * @param {Words} words
+ */
+function statusOf({ state, ending, tokenUrlFault }, { t, explain }) {
+  if (tokenUrlFault) return t('Signing in to the chat failed: {reason}', { reason: tokenUrlFault });
+  if (state === 'connecting') return t('Connecting…');
+  if (state === 'reconnecting') return t('Connection lost. Reconnecting…');
+  switch (ending?.code) {
+    case 'NoUser': return t('You are not signed in.');
+    case 'Expired': return t('Your sign-in has expired.');
+    case 'OtherUser': return t('Another user has signed in.');
+    case 'Unreachable': return t('The chat server cannot be reached.');
+    default: return ending ? explain(ending) : '';
+  }
 }

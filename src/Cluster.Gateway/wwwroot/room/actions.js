@@ -1,0 +1,103 @@
+// Draws what the user can do with a message. The server decides; buttons are only left out where it would reject.
+
+import { button, element } from './dom.js';
+
+/** @import { Item } from '../actor-cluster-client.js' */
+/** @import { LineContext } from './lines.js' */
+
+const EMOJIS = ['👍', '❤️', '😂', '🎉'];
+
+/**
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+export function reactionsOf(item, context) {
+  const { client, profiles } = context.conversation;
+  const buttons = Object.entries(item.reactions ?? {}).map(([emoji, users]) => {
+    const title = users.map(user => profiles.cached(user).displayName).join(', ');
+    const attributes = { part: 'reaction', 'aria-pressed': `${users.includes(client.user ?? '')}`, 'data-key': `count ${emoji}`, title };
+    return button(`${emoji} ${users.length}`, () => toggleReaction(item, emoji, context), attributes);
+  });
+  return buttons.length > 0 && element('div', { class: 'reactions' }, ...buttons);
+}
+
+/**
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+export function actionsOf(item, context) {
+  const { conversation, place, words: { t } } = context;
+  const { client, room, isChatRoom, isReadOnly, mayModerate } = conversation;
+  const isOwn = item.user === client.user;
+  if (isReadOnly || !(isChatRoom || isOwn || mayModerate)) return null;
+  const reactions = (isChatRoom ? EMOJIS : []).map(emoji =>
+    button(emoji, () => toggleReaction(item, emoji, context), { 'aria-label': t('React with {emoji}', { emoji }), 'data-key': emoji }));
+  const remove = () => conversation.attempt(client.delete(room, item.seq));
+  return element('div', { part: 'actions', class: 'actions', role: 'group', 'aria-label': t('Message actions') },
+    ...reactions,
+    isChatRoom && place === 'room' && button(t('Reply'), () => context.reply(item), { 'data-key': 'reply' }),
+    isChatRoom && place !== 'pins' && isOwn && button(t('Edit'), () => context.edit(item), { 'data-key': 'edit' }),
+    (isOwn || mayModerate) && confirmed(t('Delete'), t('Confirm delete'), remove),
+    isChatRoom && moreButton(t('More'), () => moreActionsOf(item, context)));
+}
+
+/**
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+function moreActionsOf({ seq, user, reply }, context) {
+  const { conversation, place, link, words: { t } } = context;
+  const { client, room, kind, mayModerate, pins, profiles } = conversation;
+  const isPinned = pins.items.some(pinned => pinned.seq === seq);
+  const pin = () => conversation.attempt(isPinned ? client.unpinMessage(room, seq) : client.pinMessage(room, seq));
+  const moderate = (/** @type {'remove' | 'ban'} */ act) => () => conversation.attempt(client.do(room, act, { whom: user }));
+  const isRemovable = mayModerate && user !== '' && user !== client.user;
+  const name = profiles.nameOf(user);
+  return [
+    place !== 'thread' && button(t('Open the thread'), () => context.openThread(reply || seq)),
+    place === 'thread' && button(t('Show in the room'), () => context.reveal(seq)),
+    link && button(t('Copy a link'), () => link(seq)),
+    (mayModerate || kind === 'direct') && button(isPinned ? t('Unpin') : t('Pin'), pin),
+    isRemovable && confirmed(t('Remove the author'), t('Remove {name}?', { name }), moderate('remove')),
+    isRemovable && confirmed(t('Ban the author'), t('Ban {name}?', { name }), moderate('ban')),
+  ];
+}
+
+/**
+ * @param {string} label
+ * @param {() => import('./dom.js').Child[]} actions Drawn only when they are asked for.
+ */
+function moreButton(label, actions) {
+  return button('⋯', node => {
+    node.ariaExpanded = `${node.nextElementSibling === null}`;
+    if (node.nextElementSibling) node.nextElementSibling.remove();
+    else node.after(element('div', { class: 'more' }, ...actions()));
+    node.parentElement?.scrollIntoView({ block: 'nearest' });
+  }, { 'aria-label': label, 'aria-expanded': 'false', 'data-key': 'more' });
+}
+
+/**
+ * A button for what cannot be undone. It acts on the second press.
+ * @param {string} label
+ * @param {string} question
+ * @param {() => unknown} action
+ */
+function confirmed(label, question, action) {
+  const node = button(label, () => {
+    const isConfirmed = node.textContent === question;
+    node.textContent = isConfirmed ? label : question;
+    if (isConfirmed) action();
+  }, { 'data-key': label });
+  node.addEventListener('blur', () => node.replaceChildren(label));
+  return node;
+}
+
+/**
+ * @param {Item} item
+ * @param {string} emoji
+ * @param {LineContext} context
+ */
+function toggleReaction({ seq, reactions }, emoji, { conversation }) {
+  const { client, room } = conversation;
+  return conversation.attempt(client.react(room, seq, emoji, { off: reactions?.[emoji]?.includes(client.user ?? '') }));
+}

@@ -1,0 +1,55 @@
+// Applies edits, deletions and reactions to their messages.
+
+/** @import { Item } from '../actor-cluster-client.js' */
+
+const KEPT_MAX = 200;
+
+/** The newest changes of a room's stream. A page of messages may have been read before they were made. */
+export class Changes {
+  /** @type {Item[]} */
+  #kept = [];
+
+  /**
+   * @param {Item} item Any item of the stream.
+   * @param {Item[]} items A changed message is replaced by a new object, so views can compare by identity.
+   */
+  take(item, items) {
+    if (item.kind !== 'edited' && item.kind !== 'deleted' && item.kind !== 'reacted') return;
+    this.#kept = [...this.#kept.slice(1 - KEPT_MAX), item];
+    apply(item, items);
+  }
+
+  /** @param {Item[]} items A page that has just arrived. */
+  applyTo(items) {
+    for (const change of this.#kept) apply(change, items);
+    return items;
+  }
+}
+
+/**
+ * @param {Item} change
+ * @param {Item[]} items
+ */
+function apply(change, items) {
+  const index = items.findLastIndex(item => item.seq === change.of);
+  const message = items[index];
+  if (message?.kind === 'message' && !message.deleted) items[index] = changed(message, change);
+}
+
+/**
+ * Applying a change twice has the same result as applying it once.
+ * @param {Item} message
+ * @param {Item} change
+ * @returns {Item}
+ */
+function changed(message, change) {
+  if (change.kind === 'deleted') return { ...message, text: '', deleted: true, reactions: {}, files: [], type: undefined, data: undefined };
+  if (change.kind === 'edited') return { ...message, text: change.text ?? message.text, data: change.data ?? message.data, edited: true };
+  const reactions = new Map(Object.entries(message.reactions ?? {})); // An "emoji" may be any short text, such as __proto__.
+  const emoji = change.text ?? '';
+  const users = (reactions.get(emoji) ?? []).filter(user => user !== change.user);
+  if (!change.off) users.push(change.user);
+  if (users.length > 0) reactions.set(emoji, users);
+  else reactions.delete(emoji);
+  return { ...message, reactions: Object.fromEntries(reactions) };
+}

@@ -1,0 +1,94 @@
+// The element's own client: joins one room, and passes its stream and the connection's state to a conversation.
+
+import { Conversation, failureOf } from './conversation.js';
+import { Profiles } from './profiles.js';
+import { tokenUrlFaultIn } from './settings.js';
+
+/** @import { ClusterClient, ConnectionChange, Item } from '../actor-cluster-client.js' */
+/** @import { Failure } from './conversation.js' */
+/**
+ * @typedef {object} Listener
+ * @property {(items: Item[]) => void} items
+ * @property {(change: ConnectionChange) => void} connection
+ * @property {(failure: Failure) => void} failed
+ */
+
+const LIST_PAGES_MAX = 5;
+
+export class Connection {
+  #listener;
+
+  /**
+   * @param {ClusterClient} client Not connected yet. The connection owns it.
+   * @param {string} room
+   * @param {import('./words.js').Words} words
+   * @param {Listener} listener
+   */
+  constructor(client, room, words, listener) {
+    const profiles = new Profiles(client, () => this.conversation.changed(), words);
+    const conversation = new Conversation(client, room, profiles, { failed: listener.failed });
+    this.client = client;
+    this.conversation = conversation;
+    this.#listener = listener;
+    client.onItems = (key, items) => {
+      if (key !== room) return;
+      conversation.take(items);
+      listener.items(items);
+    };
+    client.onSkipped = client.onRewound = (key, after) => key === room && conversation.restart(after);
+    client.onTyping = (key, user) => key === room && conversation.showTyping(user);
+    client.onRoomEnded = (key, code, message) => key === room && this.#end({ code, message });
+    client.onConnection = change => this.#changed(change);
+    this.#join().catch(error => this.#end(failureOf(error)));
+  }
+
+  close() {
+    this.conversation.position.flush();
+    this.conversation.state = 'ended';
+    this.client.close();
+  }
+
+  async #join() {
+    const { client, conversation } = this;
+    client.connect();
+    const { after } = await client.join(conversation.room, { newest: 0 });
+    // Without the entry there are no moderator's buttons, and the room opens at its end.
+    const entry = await this.#ownEntry().catch(() => undefined);
+    conversation.role = entry?.role ?? '';
+    conversation.start(after, entry);
+  }
+
+  async #ownEntry() {
+    let after;
+    for (let pages = 0; pages < LIST_PAGES_MAX; pages++) {
+      const page = await this.client.rooms({ after });
+      const entry = page.rooms.find(own => own.room === this.conversation.room);
+      if (entry || !page.after) return entry;
+      after = page.after;
+    }
+    return undefined;
+  }
+
+  /** @param {ConnectionChange} change */
+  #changed(change) {
+    const { conversation } = this;
+    if (conversation.state === 'ended') return;
+    if (change.state === 'connected') conversation.profiles.expire();
+    if (change.state === 'connected') conversation.state = 'connected';
+    else if (change.state === 'lost') conversation.state = 'reconnecting';
+    conversation.tokenUrlFault = 'reason' in change ? tokenUrlFaultIn(change.reason) : '';
+    conversation.changed();
+    this.#listener.connection(change);
+    if (change.state === 'ended') this.#end({ code: change.code, message: change.reason });
+  }
+
+  /** @param {Failure} failure */
+  #end(failure) {
+    const { conversation } = this;
+    if (conversation.state === 'ended') return;
+    conversation.state = 'ended';
+    conversation.ending = failure;
+    conversation.changed();
+    this.#listener.failed(failure);
+  }
+}

@@ -1,0 +1,67 @@
+// What the user has written and not sent, for each room and thread.
+
+/**
+ * @typedef {object} Unsent
+ * @property {string} text
+ * @property {{seq: number, user: string} | null} reply The first message of the thread, and whom the user answers.
+ * @property {{seq: number, text: string} | null} edit While there is one, the text box shows it in place of `text`.
+ * @property {File[]} files
+ * @property {import('./outbox.js').Draft | null} rejected The rejected message that the user is revising.
+ */
+/**
+ * @typedef {object} DraftStore Keeps texts beyond the page's life. Files cannot be kept.
+ * @property {(key: string) => string | null} read
+ * @property {(key: string, value: string | null) => boolean} write Null removes it. Returns whether that succeeded.
+ */
+
+const KEPT_MAX = 100;
+
+/** @type {Unsent} */
+export const NOTHING = Object.freeze({ text: '', reply: null, edit: null, files: [], rejected: null });
+
+/** @param {Unsent} unsent */
+export const isEmpty = ({ text, reply, edit, files }) => text === '' && !reply && !edit && files.length === 0;
+
+export class Drafts {
+  /** @type {Map<string, {unsent: Unsent, isStored: boolean}>} */
+  #kept = new Map();
+  #store;
+
+  /** @param {DraftStore | null} store */
+  constructor(store = null) { this.#store = store; }
+
+  /**
+   * The store comes first, because another tab may have changed it.
+   * @param {string} key
+   * @returns {Unsent}
+   */
+  get(key) {
+    const { unsent = NOTHING, isStored = true } = this.#kept.get(key) ?? {};
+    return this.#store && isStored ? { ...unsent, ...parsed(this.#store.read(key)) } : unsent;
+  }
+
+  /**
+   * @param {string} key
+   * @param {Unsent} unsent
+   */
+  set(key, unsent) {
+    const { text, reply, edit } = unsent;
+    const isStored = this.#store?.write(key, isEmpty(unsent) ? null : JSON.stringify({ text, reply, edit })) ?? false;
+    this.#kept.delete(key);
+    if (!isEmpty(unsent)) this.#kept.set(key, { unsent, isStored });
+    for (const oldest of [...this.#kept.keys()].slice(0, -KEPT_MAX)) this.#kept.delete(oldest);
+  }
+}
+
+/**
+ * @param {string | null} stored
+ * @returns {Pick<Unsent, 'text' | 'reply' | 'edit'>}
+ */
+function parsed(stored) {
+  try {
+    const { text = '', reply = null, edit = null } = JSON.parse(stored ?? '{}');
+    return { text, reply, edit };
+  } catch {
+    return { text: '', reply: null, edit: null };
+  }
+}

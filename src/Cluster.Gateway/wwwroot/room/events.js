@@ -1,0 +1,42 @@
+// Draws the lines that say what has happened in a room, such as a join or a new topic.
+
+import { element, isolated } from './dom.js';
+
+/** @import { Item } from '../actor-cluster-client.js' */
+/** @import { LineContext } from './lines.js' */
+
+/**
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+export const eventLine = (item, context) => element('li', { part: 'event', class: 'event' }, ...sentenceOf(item, context));
+
+/**
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+function sentenceOf({ kind, user, act, whom, text, off, joined, left }, { conversation: { profiles }, words: { tNodes } }) {
+  const values = { user: isolated(profiles.nameOf(user)), whom: isolated(profiles.nameOf(whom || user)), text: isolated(text ?? '') };
+  switch (act ?? kind) {
+    case 'digest': return tNodes('{joined} joined, {left} left', { joined, left });
+    case 'created': return tNodes('{user} made the room', values);
+    case 'joined': return tNodes('{user} joined', values);
+    case 'left': return tNodes('{user} left', values);
+    case 'blocked': return off ? tNodes('{user} ended the block', values) : tNodes('{user} blocked further messages', values);
+    case 'pinned': return off ? tNodes('{user} unpinned a message', values) : tNodes('{user} pinned a message', values);
+    case 'erased': return tNodes('The data of {user} was erased', values);
+    case 'invite': return tNodes('{user} invited {whom}', values);
+    case 'remove': return whom === user ? tNodes('{user} declined the invitation', values) : tNodes('{user} removed {whom}', values);
+    case 'ban': return tNodes('{user} banned {whom}', values);
+    case 'forgive': return tNodes('{user} lifted the ban on {whom}', values);
+    case 'owner': return tNodes('{user} made {whom} an owner', values);
+    case 'moderator': return tNodes('{user} made {whom} a moderator', values);
+    case 'member': return tNodes('{user} made {whom} a plain member', values);
+    case 'guest': return tNodes('{user} made {whom} a guest', values);
+    case 'title': return tNodes('{user} calls the room “{text}”', values);
+    case 'topic': return tNodes('{user} set the topic “{text}”', values);
+    case 'close': return tNodes('{user} closed the room', values);
+    case 'open': return tNodes('{user} opened the room', values);
+    default: return tNodes('{user} changed something', values);
+  }
+}

@@ -1,0 +1,73 @@
+// How far the user has read a room. The position is one sequence number, so it never passes a message that was not shown.
+
+/** @import { Item } from '../actor-cluster-client.js' */
+/** @import { Timeline } from './timeline.js' */
+/**
+ * @typedef {object} Shown The part of a timeline that is on the screen.
+ * @property {number} first Messages before this one are above it.
+ * @property {number} last Messages after this one reach below it.
+ */
+
+const SEND_EVERY_MS = 2000;
+
+/**
+ * @param {Item[]} items
+ * @param {number} after
+ * @param {string | null} me
+ */
+export const unreadIn = (items, after, me) =>
+  items.filter(item => item.seq > after && item.kind === 'message' && item.user !== me && !item.deleted);
+
+/**
+ * The position once the user has seen a part of the timeline; null if unread messages may lie above that part.
+ * @param {Timeline} timeline
+ * @param {number} position
+ * @param {Shown} shown
+ * @param {string | null} me
+ */
+export function positionAfter(timeline, position, shown, me) {
+  const unread = unreadIn(timeline.items, position, me);
+  if (timeline.from > position + 1 || unread[0]?.seq < shown.first) return null;
+  const next = unread.find(item => item.seq > shown.last);
+  return Math.max(position, next ? next.seq - 1 : timeline.to);
+}
+
+export class ReadPosition {
+  seq = 0;
+  #send;
+  #sent = 0;
+  #sentAt = -Infinity;
+  #timer = 0;
+
+  /** @param {(seq: number) => Promise<unknown>} send */
+  constructor(send) { this.#send = send; }
+
+  /** @param {number} seq A position that the server need not be told, such as that of another device. */
+  learn(seq) {
+    if (seq > this.seq) this.seq = this.#sent = seq;
+  }
+
+  /** @param {number} seq */
+  advance(seq) {
+    this.seq = Math.max(this.seq, seq);
+    const wait = this.#sentAt + SEND_EVERY_MS - performance.now();
+    if (wait <= 0) this.flush();
+    else this.#timer ||= setTimeout(() => this.flush(), wait);
+  }
+
+  /** Tells the server at once. */
+  flush() {
+    clearTimeout(this.#timer);
+    this.#timer = 0;
+    if (this.seq <= this.#sent) return;
+    this.#sent = this.seq;
+    this.#sentAt = performance.now();
+    this.#send(this.seq).catch(() => {}); // The next one makes up for it.
+  }
+
+  /** @param {number} after The room's history ends here now. */
+  rewind(after) {
+    this.seq = Math.min(this.seq, after);
+    this.#sent = Math.min(this.#sent, after);
+  }
+}

@@ -1,0 +1,73 @@
+// Draws the text of a message, with its links, its mentions and, if wanted, its Markdown.
+
+import { element, isolated } from './dom.js';
+import { urlsIn } from './links.js';
+import { parseMessage, plainText } from './markdown.js';
+import { mentionsIn } from './mentions.js';
+
+/** @import { LineContext } from './lines.js' */
+/** @typedef {ReturnType<typeof parseMessage>} Nodes */
+
+const TAGS = /** @type {const} */ ({ strong: 'strong', em: 'em', strike: 's', quote: 'blockquote' });
+
+/**
+ * @param {string} text
+ * @param {LineContext} context
+ */
+export function textOf(text, context) {
+  const node = isolated('', { part: 'text', class: 'text' });
+  node.append(...drawn(context.hasMarkdown ? parseMessage(text) : withLinks(text), context));
+  return node;
+}
+
+/**
+ * A text without its markers, for quotes and announcements.
+ * @param {string} text
+ * @param {boolean} hasMarkdown
+ */
+export const unformatted = (text, hasMarkdown) => (hasMarkdown ? plainText(parseMessage(text)) : text);
+
+/** @param {string} text */
+function withLinks(text) {
+  /** @type {Nodes} */
+  const nodes = [];
+  let from = 0;
+  for (const { url, index } of urlsIn(text)) {
+    nodes.push({ type: 'text', text: text.slice(from, index) }, { type: 'link', href: url, text: url });
+    from = index + url.length;
+  }
+  nodes.push({ type: 'text', text: text.slice(from) });
+  return nodes;
+}
+
+/**
+ * @param {Nodes} nodes
+ * @param {LineContext} context
+ * @returns {(Node | string)[]}
+ */
+function drawn(nodes, context) {
+  return nodes.flatMap(node => {
+    switch (node.type) {
+      case 'text': return withMentions(node.text, context);
+      case 'code': return element('code', {}, node.text);
+      case 'block': return element('pre', { dir: 'ltr' }, element('code', {}, node.text));
+      case 'link': return element('a', { href: node.href, title: node.href, target: '_blank', rel: 'noopener noreferrer' }, node.text);
+      default: return element(TAGS[node.type], {}, ...drawn(node.children, context));
+    }
+  });
+}
+
+/**
+ * @param {string} text
+ * @param {LineContext} context
+ */
+function withMentions(text, { conversation: { isChatRoom, profiles, client } }) {
+  const mentions = isChatRoom ? mentionsIn(text, () => [profiles.cached(client.user ?? ''), ...profiles.all]) : [];
+  let end = 0;
+  const parts = mentions.flatMap(({ users, from, to }) => {
+    const before = text.slice(end, from);
+    end = to;
+    return [before, element('span', { part: 'mention', class: 'at', title: users.join(', ') }, text.slice(from, to))];
+  });
+  return [...parts, text.slice(end)];
+}
