@@ -8,12 +8,11 @@ export default [
   {
     ignores: [
       '**/bin/', '**/obj/', 'artifacts/', 'classic/',
-      'src/Cluster.Sample/wwwroot/vendor/',
       // These are not linted yet.
       'src/Cluster.Gateway/Admin/centre{,-actions,-table}.js',
       'src/Cluster.Gateway/wwwroot/actor-cluster-{client,commands,conference,files,media,rooms,session}.js',
       'src/Cluster.Sample/wwwroot/{chat,page,sign-in}.js',
-      'src/Cluster.Sample/wwwroot/chat-{about,files,keys,lines,list,messages,notify,people,room,rooms,search,self,writer}.js',
+      'src/Cluster.Sample/wwwroot/chat-{about,keys,list,notify,people,room,rooms,search,self}.js',
       'tests/Cluster.Client.Tests/{browser,conference,page,vectors}.mjs',
       'tests/Cluster.Media.Tests/looks.js',
     ],

@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const ICONS = [
-  'arrow-left', 'ellipsis', 'hand', 'layout-grid', 'link', 'message-square', 'mic', 'mic-off', 'monitor-up', 'paperclip', 'phone-off',
+  'arrow-left', 'ellipsis', 'hand', 'layout-grid', 'link', 'message-square', 'mic', 'mic-off', 'monitor-up', 'phone-off',
   'settings', 'square-user', 'user-plus', 'users', 'video', 'video-off', 'x',
 ];
 
@@ -16,13 +16,9 @@ function iconRule(name) {
   return `[data-icon="${name}"] { --icon: url("data:image/svg+xml,${svg.replaceAll('"', "'").replace(/[<>#]/g, encodeURIComponent)}"); }\n`;
 }
 
-const licensed = ['markdown-it/LICENSE', 'entities/LICENSE', 'linkify-it/LICENSE', 'mdurl/LICENSE', 'punycode.js/LICENSE-MIT.txt',
-  'uc.micro/LICENSE.txt', 'lucide-static/LICENSE'];
-
 const files = {
-  'markdown-it.js': read('markdown-it/dist/browser/markdown-it.esm.min.mjs').replace(/\/\/# sourceMappingURL=.*/, ''),
   'icons.css': `/* Icons of Lucide; see LICENSES.txt. */\n${ICONS.map(iconRule).join('')}`,
-  'LICENSES.txt': licensed.map(path => `${path.split('/')[0]}\n\n${read(path).trim()}\n`).join('\n\n'),
+  'LICENSES.txt': `lucide-static\n\n${read('lucide-static/LICENSE').trim()}\n`,
 };
 
 for (const [name, text] of Object.entries(files)) {

@@ -6,7 +6,9 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-const { Rooms } = await import(pathToFileURL(resolve(process.argv[2])).href);
+const url = pathToFileURL(resolve(process.argv[2]));
+const { Rooms } = await import(url.href);
+const { Conversation } = await import(new URL('room/conversation.js', url).href);
 
 const messages = (...texts) => texts.map((text, i) => ({ from: i + 1, seq: i + 1, kind: 'message', user: 'bob', text, at: i + 1 }));
 let stored = messages('kept', 'lost', 'lost');
@@ -14,17 +16,39 @@ const client = {
   user: 'ann',
   rooms: async () => ({ rooms: [{ room: 'yard', head: stored.length, read: 0, unread: stored.length }] }),
   join: async () => ({ members: 2, head: stored.length }),
+  history: async (_, after) => ({ items: stored.filter(item => item.seq > after), begins: 0 }),
   historyBefore: async (_, before) => ({ items: stored.filter(item => item.seq < before), begins: 0 }),
+  pinnedMessages: async () => ({ found: [], before: 0 }),
+  info: async () => ({}),
 };
 const rooms = new Rooms(client);
-rooms.onRoom = room => rooms.earlier(room);
+const conversation = new Conversation(client, 'yard', null);
+rooms.onItems = (_, items) => conversation.take(items);
+rooms.onRestarted = (_, after) => conversation.restart(after);
 const yard = await rooms.open('yard');
+conversation.start(yard.head, yard);
+conversation.open();
+await new Promise(setImmediate);
 
 stored = messages('kept', 'new');
 client.onRewound('yard', 1);
 client.onItems('yard', stored.slice(1));
+conversation.open();
 await new Promise(setImmediate);
 
-assert.deepEqual(yard.items.map(item => item.text), ['kept', 'new']);
+assert.deepEqual(conversation.pager.timeline.items.map(item => item.text), ['kept', 'new']);
 assert.equal(yard.head, 2);
 console.log('ok after a rewind the page shows what the room has now');
+
+rooms.mentionsMe = text => text.includes('@ann');
+const counts = item => {
+  client.onItems('yard', [{ seq: yard.head + 1, user: 'bob', text: '', at: 9, ...item }]);
+  return [yard.unread, yard.mentions];
+};
+assert.deepEqual(counts({ kind: 'message', text: '@ann' }), [3, 1]);
+assert.deepEqual(counts({ kind: 'edited', of: 3, text: 'nobody' }), [3, 0]);
+assert.deepEqual(counts({ kind: 'edited', of: 3, text: '@ann again' }), [3, 1]);
+assert.deepEqual(counts({ kind: 'deleted', of: 3 }), [2, 0]);
+rooms.markRead(yard, 1, stored.slice(0, 1));
+assert.equal(yard.unread, 1);
+console.log('ok the counts follow edits, deletions and what was read');

@@ -124,6 +124,9 @@ internal static class CallPages
         await ann.ReadsAsync("#waiting", "<b>Kim</b> (guest) is waiting.");
         await ann.ClickAsync("#show-people");
         await ann.LooksGoodAsync("a guest who waits");
+        await ann.SetViewportSizeAsync(740, 360);
+        await UntilAsync("a phone on its side has pictures", async () => (await ann.Locator("#people").BoundingBoxAsync())!.Height > 150);
+        await ann.SetViewportSizeAsync(1_280, 800);
         await ann.GetByText("Let in").ClickAsync();
         await Expect(ann.Locator("audio[data-user^='<b>Kim']")).ToBeAttachedAsync(new() { Timeout = 20_000 });
         await Expect(guest.Locator("#messages li, .top nav")).ToHaveCountAsync(0);
@@ -169,6 +172,7 @@ internal static class CallPages
         await Expect(bob.Locator("#conference")).ToBeVisibleAsync();
         await ann.AgreeAsync();
         await bob.ReadsAsync("#over-title", "has ended");
+        foreach (var page in (IPage[])[ann, bob]) await Expect(page.Locator("#last-chat strong")).ToBeInViewportAsync();
         await bob.ClickAsync("#rejoin");
         await bob.ClickAsync("#join");
         await bob.ReadsAsync("#waits", "until a host starts the next one");

@@ -8,6 +8,13 @@ internal static class ChatByKeyboard
 {
     private const int StepsMax = 30;
 
+    private const string Focused = """
+        () => {
+          const at = document.activeElement.shadowRoot?.activeElement ?? document.activeElement;
+          return [at.ariaLabel, at.title, at.textContent].filter(Boolean).join(' | ') || at.id;
+        }
+        """;
+
     public static async Task RunAsync(IBrowser browser)
     {
         var page = await browser.OpenChatAsync(0, "kim");
@@ -25,7 +32,7 @@ internal static class ChatByKeyboard
         await page.GoToAsync("second", back: true);
         await keys.PressAsync("ArrowUp");
         await Expect(page.Line("first")).ToBeFocusedAsync();
-        await page.GoToAsync("React by 👍");
+        await page.GoToAsync("React with 👍");
         await keys.PressAsync("Enter");
         await Expect(page.Line("first").Locator(".reactions")).ToHaveTextAsync("👍 1");
         await page.GoToAsync("Reply");
@@ -42,10 +49,10 @@ internal static class ChatByKeyboard
         await page.GoToAsync("third", back: true);
         await page.GoToAsync("Delete");
         await keys.PressAsync("Enter");
-        await page.GoToAsync("Delete"); // It asks whether one is sure.
+        await Expect(page.GetByText("Confirm delete")).ToBeFocusedAsync();
         await keys.PressAsync("Enter");
         await Expect(page.Line("third")).ToHaveCountAsync(0);
-        await Expect(page.Locator("#messages li:last-child")).ToBeFocusedAsync();
+        await Expect(page.Locator("#log li[data-seq]:last-child")).ToBeFocusedAsync();
 
         await keys.PressAsync("Control+k");
         await page.GoToAsync("Search messages");
@@ -74,7 +81,7 @@ internal static class ChatByKeyboard
         while (passed.Count < StepsMax)
         {
             await page.Keyboard.PressAsync(back ? "Shift+Tab" : "Tab");
-            var here = await page.EvaluateAsync<string>("() => { const at = document.activeElement; return [at.ariaLabel, at.title, at.textContent].filter(Boolean).join(' | ') || at.id; }");
+            var here = await page.EvaluateAsync<string>(Focused);
             if (here.Contains(name, StringComparison.Ordinal)) return;
             passed.Add(here);
         }

@@ -41,21 +41,12 @@ internal static class ChatLooks
         }
         var session = await page.Context.NewCDPSessionAsync(page);
         var tree = (await session.SendAsync("Accessibility.getFullAXTree"))!.Value.GetProperty("nodes");
-        faults.AddRange(tree.EnumerateArray().Where(node => IsNameless(node) && !IsListInAMessage(node, tree)).Select(node => $"{what}: a {Value(node, "role")} has no name"));
+        faults.AddRange(tree.EnumerateArray().Where(IsNameless).Select(node => $"{what}: a {Value(node, "role")} has no name"));
         await session.DetachAsync();
         if (faults.Count > 0) Assert.Fail(string.Join('\n', faults));
     }
 
     private static bool IsNameless(JsonElement node) => !node.GetProperty("ignored").GetBoolean() && s_controls.Contains(Value(node, "role")) && string.IsNullOrWhiteSpace(Value(node, "name"));
-
-    /// <summary>Its author wrote it in Markdown, which has no names for lists.</summary>
-    private static bool IsListInAMessage(JsonElement node, JsonElement tree)
-    {
-        if (Value(node, "role") != "list") return false;
-        while (Value(node, "role") != "listitem" && node.TryGetProperty("parentId", out var parent))
-            node = tree.EnumerateArray().First(other => other.GetProperty("nodeId").ValueEquals(parent.GetString()));
-        return Value(node, "role") == "listitem";
-    }
 
     private static string? Value(JsonElement node, string property) => node.TryGetProperty(property, out var found) && found.TryGetProperty("value", out var value) ? value.ToString() : null;
 

@@ -49,7 +49,7 @@ internal static class ChatPages
         var hello = bob.Line("<b>Hello</b>");
         await Expect(hello).ToBeVisibleAsync(); // Text stays text, said before he came or not.
         await Expect(hello.Locator("a")).ToHaveAttributeAsync("href", "https://example.com/a?b=1");
-        await Expect(bob.Locator("#messages .text")).ToHaveCountAsync(1); // Nobody says nothing.
+        await Expect(bob.Locator("#log .text")).ToHaveCountAsync(1); // Nobody says nothing.
         await Expect(bob.Locator("#more")).ToHaveTextAsync("2 members");
 
         await ann.JoinAsync("side room");
@@ -57,7 +57,7 @@ internal static class ChatPages
         await bob.SayAsync("ann, are you there?");
         await Expect(ann.Room("lobby").Locator(".mark")).ToHaveTextAsync("1");
         await ann.ChooseAsync("lobby");
-        await Expect(ann.Locator("#messages .new + li")).ToContainTextAsync("ann, are you there?"); // What is new begins there.
+        await Expect(ann.Locator("#log .unread + li")).ToContainTextAsync("ann, are you there?"); // What is new begins there.
         await Expect(ann.Locator("#text")).ToHaveValueAsync(""); // Each room has its own draft.
         await Expect(ann.Locator("#rooms .mark:visible")).ToHaveCountAsync(0);
         await ann.ChooseAsync("side room");
@@ -73,15 +73,14 @@ internal static class ChatPages
         await ann.DoAsync("See you at tne", "Edit");
         await ann.SayAsync("See you at ten");
         await Expect(bob.Line("See you at ten")).ToContainTextAsync("(edited)");
-        await bob.DoAsync("See you at ten", "React by 👍");
+        await bob.DoAsync("See you at ten", "React with 👍");
         await Expect(ann.Line("See you at ten").Locator(".reactions")).ToHaveTextAsync("👍 1");
         await bob.DoAsync("See you at ten", "Reply");
         await bob.SayAsync("Fine");
         await Expect(ann.Line("Fine").Locator(".quote")).ToContainTextAsync("See you at ten");
         await ann.SayAsync("My password is hunter2");
         await Expect(bob.Line("hunter2")).ToBeVisibleAsync();
-        await ann.DoAsync("hunter2", "Delete");
-        await ann.AgreeAsync();
+        await ann.DoAsync("hunter2", "Delete", "Confirm delete");
         await Expect(bob.Line("hunter2")).ToHaveCountAsync(0);
         await ann.Line("See you at ten").HoverAsync();
         await ann.LooksGoodAsync("a room");
@@ -96,11 +95,11 @@ internal static class ChatPages
     {
         var (picture, notes) = (Convert.FromBase64String(Picture), Encoding.UTF8.GetBytes("<script>alert(1)</script>"));
         await ann.FillAsync("#text", "Our plan");
-        await ann.SetInputFilesAsync("#files", (FilePayload[])[new() { Name = "plan.png", MimeType = "image/png", Buffer = picture }, new() { Name = "notes <b>.html", MimeType = "text/html", Buffer = notes }]);
-        await Expect(ann.Locator("#attached li")).ToHaveCountAsync(2);
+        await ann.SetInputFilesAsync("#log input[type=file]", (FilePayload[])[new() { Name = "plan.png", MimeType = "image/png", Buffer = picture }, new() { Name = "notes <b>.html", MimeType = "text/html", Buffer = notes }]);
+        await Expect(ann.Locator("#log .chip")).ToHaveCountAsync(2);
         await ann.PressAsync("#text", "Enter");
         var line = bob.Line("Our plan");
-        await Expect(line.Locator("img[alt='plan.png']")).ToHaveJSPropertyAsync("naturalWidth", 1);
+        await Expect(line.Locator(".file:has-text('plan.png') img")).ToHaveJSPropertyAsync("naturalWidth", 1);
         var saved = await bob.RunAndWaitForDownloadAsync(() => line.GetByRole(AriaRole.Button, new() { Name = "notes <b>.html" }).ClickAsync());
         if (!(await File.ReadAllBytesAsync(await saved.PathAsync())).SequenceEqual(notes)) throw new PlaywrightException($"{saved.SuggestedFilename} is not what ann sent.");
 
@@ -109,14 +108,14 @@ internal static class ChatPages
             picture => {
               const files = new DataTransfer();
               for (const name of ['wrong.png', 'right.png']) files.items.add(new File([Uint8Array.from(atob(picture), c => c.charCodeAt(0))], name));
-              document.getElementById('text').dispatchEvent(new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true }));
+              document.getElementById('title').dispatchEvent(new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true }));
             }
             """, Picture);
         await bob.GetByLabel("Do not send wrong.png").ClickAsync();
         await bob.PressAsync("#text", "Enter");
-        await Expect(ann.Locator("#messages img[alt='right.png']")).ToHaveJSPropertyAsync("naturalWidth", 1);
-        await Expect(ann.Locator("#messages img[alt='wrong.png']")).ToHaveCountAsync(0);
-        await Expect(bob.Locator("#attached li")).ToHaveCountAsync(0);
+        await Expect(ann.Locator("#log .file:has-text('right.png') img")).ToHaveJSPropertyAsync("naturalWidth", 1);
+        await Expect(ann.Locator("#log .file:has-text('wrong.png')")).ToHaveCountAsync(0);
+        await Expect(bob.Locator("#log .chip")).ToHaveCountAsync(0);
         Console.WriteLine("they share files over two nodes");
     }
 
@@ -134,7 +133,7 @@ internal static class ChatPages
             await bob.LooksGoodAsync("an invitation");
             await bob.ClickAsync(answer);
         }
-        await Expect(ann.Locator("#messages")).ToContainTextAsync("bob declined the invitation");
+        await Expect(ann.Locator("#log")).ToContainTextAsync("bob declined the invitation");
         await bob.SayAsync("Thanks");
         await Expect(ann.Line("Thanks")).ToBeVisibleAsync();
 
@@ -173,11 +172,13 @@ internal static class ChatPages
         await using var eve = new ClusterClient(new() { Hosts = [new Uri(SampleNodes.UrlOf(0))], User = "eve" });
         await eve.ConnectAsync();
         await eve.JoinAsync("archive");
+        await eve.DoAsync("archive", "topic", text: "Old things");
         await eve.SayAsync("archive", "The needle is in this one");
         await Task.WhenAll(Enumerable.Range(1, 200).Select(i => eve.SayAsync("archive", $"Hay {i}")));
         await ann.JoinAsync("archive");
         await Expect(ann.Line("Hay 200")).ToBeInViewportAsync();
         await Expect(ann.Line("needle")).ToHaveCountAsync(0);
+        await Expect(ann.Locator("#topic")).ToHaveTextAsync("Old things");
         await ann.FillAsync("#wanted", "nothing has this");
         await ann.PressAsync("#wanted", "Enter");
         await Expect(ann.Locator("#found-facts")).ToHaveTextAsync("Nothing was found.");
@@ -188,10 +189,34 @@ internal static class ChatPages
         await ann.ClickAsync("#found button");
         await Expect(ann.Line("needle")).ToBeInViewportAsync();
         await Expect(ann.Line("needle")).ToBeFocusedAsync();
-        await ann.ClickAsync("#newest");
+        await ann.ClickAsync("#log .newest");
         await Expect(ann.Line("Hay 200")).ToBeInViewportAsync();
         await ann.FillAsync("#wanted", "");
         Console.WriteLine("an old message is found");
+        await CatchUpAsync(ann, eve);
+    }
+
+    private static async Task CatchUpAsync(IPage ann, ClusterClient eve)
+    {
+        var archive = ann.Room("archive");
+        await ann.ChooseAsync("lobby");
+        await eve.SayAsync("archive", "First, @ann");
+        await Task.WhenAll(Enumerable.Range(1, 60).Select(i => eve.SayAsync("archive", $"Straw {i}")));
+        await eve.SayAsync("archive", "**Last**, @ann");
+        await Expect(archive.Locator(".mentions")).ToHaveTextAsync("@2");
+        await ann.ChooseAsync("archive");
+        await Expect(ann.Line("First, @ann")).ToBeInViewportAsync();
+        await Expect(archive.Locator(".mentions")).ToHaveTextAsync("@1");
+        await ann.ClickAsync("#mentions");
+        await Expect(ann.Locator("#found .text")).ToHaveTextAsync(["Last, @ann", "First, @ann"]);
+        await ann.Locator("#found button").First.ClickAsync();
+        await Expect(ann.Line("Last, @ann")).ToBeFocusedAsync();
+        await ann.LooksGoodAsync("the mentions");
+        await ann.ClickAsync("#mentions");
+        await Expect(archive.Locator(".mark")).ToBeVisibleAsync(); // She has skipped the straw.
+        await ann.GetByText("Mark as read").ClickAsync();
+        await Expect(archive.Locator(".mark")).ToBeHiddenAsync();
+        Console.WriteLine("a room opens at its first unread message, and mentions are listed");
     }
 
     /// <summary>Whoever is invisible sees that himself, also when he comes back, and on another device.</summary>
@@ -239,9 +264,10 @@ internal static class ChatPages
         await bob.FillAsync("#wanted", "<script>");
         await bob.PressAsync("#wanted", "Enter");
         await Expect(bob.Locator("#found mark")).ToHaveTextAsync("<script>");
-        Assert.Equal(Text, await bob.Locator("#messages .text").First.EvaluateAsync<string>("text => text.textContent"));
-        Assert.Equal("bdi", await bob.Locator("#messages .who").First.EvaluateAsync<string>("who => who.localName")); // Its direction turns nothing else round.
+        Assert.Equal(Text, await bob.Locator("#log .text").First.EvaluateAsync<string>("text => text.textContent"));
+        Assert.Equal("bdi", await bob.Locator("#log .author").First.EvaluateAsync<string>("who => who.localName")); // Its direction turns nothing else round.
         foreach (var page in new[] { eve, bob }) Assert.Equal("0 1 false", await page.EvaluateAsync<string>("() => [document.images.length, document.scripts.length, 'bad' in window].join(' ')"));
+        foreach (var page in new[] { eve, bob }) await Expect(page.Locator("#log :is(img, script)")).ToHaveCountAsync(0);
         await bob.FillAsync("#wanted", "");
         await eve.Context.CloseAsync();
         Console.WriteLine("names and texts stay text");

@@ -32,6 +32,8 @@ internal static class ChatPhotos
         var said = new List<long>();
         foreach (var (who, text) in s_talk) said.Add(await people[who].SayAsync(Room, text));
         foreach (var who in new[] { "Zoë", "Amir", "Jonas" }) await people[who].ReactAsync(Room, said[3], "🎉");
+        await people["Jonas"].ReplyAsync(Room, said[3], "Works on mine, also in `dark` mode.");
+        await people["Mara"].PinMessageAsync(Room, said[0]);
         foreach (var room in new[] { "design", "support", "weekend hike" })
             foreach (var who in people.Values) await who.JoinAsync(room);
         await people["Jonas"].SayAsync("support", "Two questions about the new search");
@@ -48,8 +50,11 @@ internal static class ChatPhotos
         await page.SayAsync("Yes. 🚀");
         await Expect(page.Line("Yes.")).ToBeVisibleAsync();
         await Expect(page.Room("Amir")).ToHaveClassAsync(new System.Text.RegularExpressions.Regex("busy"), new() { Timeout = 15_000 });
+        await page.GetByText("1 reply").ClickAsync();
+        await Expect(page.Locator("#log .panel code")).ToBeVisibleAsync();
         await page.Mouse.MoveAsync(0, 0);
         await page.ScreenshotAsync(new() { Path = Path.Combine(folder, "chat.png") });
+        await page.Keyboard.PressAsync("Escape");
         await page.SetViewportSizeAsync(390, 700);
         await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Dark });
         await page.ScreenshotAsync(new() { Path = Path.Combine(folder, "chat-phone.png") });

@@ -34,18 +34,20 @@ internal static class ChatSteps
         await page.PressAsync("#text", "Enter");
     }
 
-    /// <summary>Presses what the pointer finds on a message.</summary>
-    public static async Task DoAsync(this IPage page, string message, string title)
+    /// <summary>Presses what the pointer finds on a message, each button in turn.</summary>
+    public static async Task DoAsync(this IPage page, string message, params string[] buttons)
     {
+        var actions = page.Line(message).Locator(".actions");
         await page.Line(message).HoverAsync();
-        await page.Line(message).GetByTitle(title).ClickAsync();
+        foreach (var name in buttons) await actions.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
     }
 
     public static Task AgreeAsync(this IPage page) => page.ClickAsync("dialog [value=yes]");
 
     public static ILocator Room(this IPage page, string name) => page.Locator("#rooms button", new() { HasText = name });
 
-    public static ILocator Line(this IPage page, string text) => page.Locator("#messages > li:not(.pending)", new() { Has = page.Locator(".text", new() { HasText = text }) });
+    public static ILocator Line(this IPage page, string text) =>
+        page.Locator("#log .room [part~=message]", new() { Has = page.Locator(".text", new() { HasText = text }) });
 
     public static LocatorAssertionsToBeVisibleOptions Within(int seconds) => new() { Timeout = seconds * 1_000 };
 }

@@ -61,7 +61,7 @@ internal static class EverydayPages
         await Expect(ann.Locator("#title")).ToHaveTextAsync("General");
         await Expect(ann.Room("projekt-x").Locator(".mentions")).ToHaveTextAsync("@1");
         await ann.ChooseAsync("projekt-x");
-        await Expect(ann.Locator("#messages .mention .text")).ToHaveTextAsync("＠ANNさん");
+        await Expect(ann.Locator("#log .mention .text")).ToHaveTextAsync("＠ANNさん");
         await ann.Keyboard.TypeAsync("Thanks @B");
         await Expect(ann.GetByRole(AriaRole.Option, new() { Name = "bob" })).ToBeVisibleAsync();
         await ann.Keyboard.PressAsync("Enter");
@@ -80,16 +80,19 @@ internal static class EverydayPages
         await Expect(done.Locator("strong")).ToHaveTextAsync("Done");
         await Expect(done.Locator("code")).ToHaveTextAsync(["a*b*c", "**kept**"]);
         await Expect(done.Locator("a")).ToHaveTextAsync(["https://example.org/_a_/b_(c)", "docs"]);
-        await Expect(done.Locator("li")).ToHaveTextAsync(["one", "two"]);
+        await Expect(done).ToContainTextAsync("- one - two");
         await Expect(done).ToContainTextAsync(@"\\files\plans");
         await Expect(ann.Line("bad=1").Locator(".text")).ToHaveTextAsync(Scripts);
         await Expect(ann.Line("bad=1").Locator(".text *")).ToHaveCountAsync(0);
         var slowest = await ann.EvaluateAsync<double>("""
             async () => {
-              const { formatted } = await import('/shell/markdown.js');
-              return Math.max(...['*a ', '[', '[a](', '> ', '- ', '`', 'http://', 'http://a(', '**_', '[http://a '].map(part => {
+              const { parseMessage } = await import('/room/markdown.js');
+              const { mentionsIn } = await import('/room/mentions.js');
+              return Math.max(...['*a ', '[', '[a](', '> ', '- ', '`', 'http://', 'http://a(', '**_', '[http://a ', 'a.', '@a'].map(part => {
                 const began = performance.now();
-                formatted(part.repeat(8000 / part.length));
+                const text = `${part.repeat(8000 / part.length)}@`;
+                parseMessage(text);
+                mentionsIn(text, () => [{ user: 'a', displayName: 'A' }]);
                 return performance.now() - began;
               }));
             }
@@ -106,7 +109,7 @@ internal static class EverydayPages
         await ann.SayAsync("会議");
         await ann.DoAsync("会議", "Edit");
         await ann.Locator("#text").EvaluateAsync(KeyOfInputMethod, "Escape");
-        await Expect(ann.Locator("#context")).ToBeVisibleAsync();
+        await Expect(ann.Locator("#log .chip")).ToBeVisibleAsync();
         await ann.PressAsync("#text", "Escape");
         Console.WriteLine("the keys of an input method neither send nor cancel");
     }
@@ -120,17 +123,27 @@ internal static class EverydayPages
         await ann.FillAsync("#thread-text", "Agreed");
         await ann.PressAsync("#thread-text", "Enter");
         await bob.EditAsync("projekt-x", reply, "Tuesday");
-        await Expect(ann.Locator("#replies .text")).ToHaveTextAsync(["Which day?", "Tuesday", "Agreed"]);
+        await Expect(ann.Locator("#log .panel .text")).ToHaveTextAsync(["Which day?", "Tuesday", "Agreed"]);
         await Expect(ann.Line("Which day?").Locator(".replies")).ToHaveTextAsync("2 replies");
         await ann.LooksGoodAsync("a thread");
-        await ann.ClickAsync("#thread-close");
-        Console.WriteLine("a thread has a message and its replies");
+        await ann.GoBackAsync();
+        await Expect(ann.Locator("#log .panel")).ToHaveCountAsync(0);
+        await Expect(ann.Locator("#title")).ToHaveTextAsync("projekt-x");
+
+        await ann.DoAsync("Something else", "Reply");
+        await ann.FillAsync("#text", "Yes, approved");
+        var tab = await ann.Context.NewPageAsync();
+        await tab.GotoAsync(ann.Url);
+        await tab.PressAsync("#text", "Enter");
+        await Expect(ann.Line("Yes, approved").Locator(".quote")).ToContainTextAsync("Something else");
+        await tab.CloseAsync();
+        Console.WriteLine("a thread has a message and its replies, and a new tab has a draft with its target");
     }
 
     private static async Task LinkAsync(IBrowser browser, IPage ann)
     {
         await ann.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
-        await ann.DoAsync("Which day?", "Copy a link");
+        await ann.DoAsync("Which day?", "More", "Copy a link");
         await ann.ReadsAsync("#notice", "copied");
         var link = await ann.EvaluateAsync<string>("navigator.clipboard.readText()");
         await ann.GoBackAsync();
@@ -159,7 +172,7 @@ internal static class EverydayPages
         await ann.ChooseAsync("bob");
         var tab = await ann.RunAndWaitForPopupAsync(() => ann.ClickAsync("#call"));
         await tab.ReadsAsync("#preview-title", "ann, bob");
-        await Expect(ann.Locator(".call a")).ToHaveAttributeAsync("href", tab.Url);
+        await Expect(ann.Locator("[part=call-link]")).ToHaveAttributeAsync("href", tab.Url);
         await tab.JoinCallAsync();
         await tab.ReadsAsync("#notice", "has a media server");
         await tab.GotoAsync($"{SampleNodes.UrlOf(0)}/conference.html?user=ann");
@@ -177,6 +190,11 @@ internal static class EverydayPages
         Assert.Equal(ErrorCodes.Blocked, (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.SayAsync(withAnn, "Hello?"))).Code);
         await ann.ClickAsync("#leave");
         await Expect(ann.Room("bob")).ToHaveCountAsync(0);
+        await ann.FillAsync("#room-name", "bob");
+        await ann.ClickAsync("#ways [value=direct]");
+        await Expect(ann.Line("A quick call?")).ToBeVisibleAsync();
+        await ann.ClickAsync("#more");
+        await Expect(ann.Locator("#block")).ToHaveTextAsync("Unblock");
         Console.WriteLine("a call begins in a conversation, and a person is blocked");
     }
 }

@@ -20,8 +20,11 @@
 
   const over = ([r, g, b, a], under) => [r, g, b].map((part, i) => part * a + under[i] * (1 - a));
 
+  const parentOf = element => element.parentElement ?? element.parentNode.host;
+  const allIn = root => [...root.querySelectorAll('*')].flatMap(element => [element, ...element.shadowRoot ? allIn(element.shadowRoot) : []]);
+
   function behind(element) {
-    const under = element.parentElement ? behind(element.parentElement) : rgba('Canvas');
+    const under = parentOf(element) ? behind(parentOf(element)) : rgba('Canvas');
     return over(rgba(getComputedStyle(element).backgroundColor), under);
   }
 
@@ -35,7 +38,7 @@
     return width > 1 && height > 1 && element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
   }
 
-  const opacityOf = element => (element ? getComputedStyle(element).opacity * opacityOf(element.parentElement) : 1);
+  const opacityOf = element => (element ? getComputedStyle(element).opacity * opacityOf(parentOf(element)) : 1);
   const faults = new Set();
 
   function read(element, text, color) {
@@ -47,7 +50,7 @@
     if (contrast < ENOUGH) faults.add(`“${text.trim().slice(0, 40)}” has a contrast of ${contrast.toFixed(2)}: ${color} on ${under.map(Math.round)}`);
   }
 
-  for (const element of document.body.querySelectorAll('*')) {
+  for (const element of allIn(document.body)) {
     const style = getComputedStyle(element);
     for (const node of element.childNodes) if (node.nodeType === Node.TEXT_NODE) read(element, node.data, style.color);
     for (const part of ['::before', '::after']) {

@@ -70,8 +70,8 @@ export class About {
   }
 
   /** Something has happened in the room. */
-  take(item) {
-    if (!$('about').hidden && item.kind !== 'message') this.#read();
+  take(items) {
+    if (!$('about').hidden && items.some(item => ['joined', 'left', 'digest', 'did', 'blocked', 'erased'].includes(item.kind))) this.#read();
     this.draw();
   }
 
@@ -83,8 +83,8 @@ export class About {
     $('topic').replaceChildren(apart(room.kind === 'direct' ? this.#people.of(room.name).words : room.topic));
     const isDirect = room.kind === 'direct';
     $('more').textContent = isDirect ? t('More') : room.members === null ? t('People') : t('{count} member|{count} members', { count: room.members });
-    for (const part of document.querySelectorAll('#about .for-moderators')) part.hidden = isDirect || ROLES.indexOf(room.role) < ROLES.indexOf('moderator');
-    $('invite').hidden = isDirect || room.role === 'guest';
+    for (const part of document.querySelectorAll('#about .for-moderators')) part.hidden = isDirect || ROLES.indexOf(room.permissions) < ROLES.indexOf('moderator');
+    $('invite').hidden = isDirect || room.permissions === 'guest';
     $('members').hidden = isDirect;
     $('block').hidden = !isDirect || room.name === this.#client.user;
     $('leave').textContent = isDirect ? t('Hide the conversation') : t('Leave the room');
@@ -137,7 +137,7 @@ export class About {
     const { show, words } = this.#people.of(user);
     entry.className = show;
     entry.children[1].textContent = [ROLE_WORDS[role], words].filter(Boolean).join(', ');
-    const [own, other] = [ROLES.indexOf(this.#room.role), ROLES.indexOf(role)];
+    const [own, other] = [ROLES.indexOf(this.#room.permissions), ROLES.indexOf(role)];
     const acts = user === this.#client.user || other > own ? [] : Object.keys(ACTS).filter(act => act !== role && own >= (ROLES.includes(act) ? 3 : 2));
     if (entry.dataset.acts === acts.join()) return; // Somebody may be about to press one.
     entry.dataset.acts = acts.join();

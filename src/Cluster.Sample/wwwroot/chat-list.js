@@ -3,7 +3,7 @@
 import { byArrows } from './chat-keys.js';
 import { t } from './language.js';
 import { apart, button, element } from './page.js';
-import { folded } from './rooms/mentions.js';
+import { folded } from './room/mentions.js';
 
 export class RoomList {
   #list;

@@ -2,8 +2,9 @@
 
 import { t } from './language.js';
 import { $ } from './page.js';
-import { isFor } from './rooms/message-text.js';
-import { nameOf } from './shell/names.js';
+import { mentionsUser } from './room/mentions.js';
+import { unformatted } from './room/text.js';
+import { knownProfiles, nameOf } from './shell/names.js';
 
 const isThere = 'Notification' in window;
 
@@ -15,9 +16,9 @@ export function offerNotifications() {
 /** Somebody else has said something. In a room only that counts which names one. */
 export function notify(room, item, me) {
   if (!document.hidden || $('status').value === 'doNotDisturb') return;
-  if (!isThere || Notification.permission !== 'granted' || (room.kind !== 'direct' && !isFor(item.text, me))) return;
+  if (!isThere || Notification.permission !== 'granted' || (room.kind !== 'direct' && !mentionsUser(item.text, me, knownProfiles()))) return;
   try {
-    new Notification(t('{name} in {room}', { name: nameOf(item.user), room: room.label }), { body: item.text, tag: room.key });
+    new Notification(t('{name} in {room}', { name: nameOf(item.user), room: room.label }), { body: unformatted(item.text, true), tag: room.key });
   } catch {
     // Some phones let only installed pages do that.
   }

@@ -1,10 +1,10 @@
 // How people are, as the cluster tells the chat page.
 
-import { isSameDay } from './chat-lines.js';
 import { locale, t } from './language.js';
 
 const WATCHED_MAX = 1000;
 const WORDS = { available: t('available'), away: t('away'), busy: t('busy'), doNotDisturb: t('not to be disturbed') };
+const isSameDay = (one, other) => new Date(one).toDateString() === new Date(other).toDateString();
 
 export class People {
   #client;

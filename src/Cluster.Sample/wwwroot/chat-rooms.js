@@ -3,11 +3,10 @@
 import { addressOf } from './actor-cluster-client.js';
 import { Room } from './chat-room.js';
 
-const PAGE = 50;
-const PAGE_MAX = 500;
 const ROOMS_MAX = 5000;
 const ROLES = ['guest', 'member', 'moderator', 'owner'];
-const TYPING_SHOWN_MS = 7000;
+/** By then the server has resolved the mentions of an edited message. */
+const RECOUNT_AFTER_MS = 1500;
 const formOf = key => key.normalize('NFC').replace(/(?![\u200c\u200d])\p{Cf}/gu, '').replace(/[^\S\n]+/gu, ' ').trim();
 
 export class Rooms {
@@ -21,29 +20,28 @@ export class Rooms {
     this.all = new Map();
     /** (): the list has changed, or something in it. */
     this.onList = () => {};
-    /** (room, item): an item is new there, or reads otherwise now. */
-    this.onItem = () => {};
+    /** (room, items): they are new there. */
+    this.onItems = () => {};
     /** (room, message): somebody else has said something. */
     this.onNews = () => {};
-    /** (room): all of it is to be shown anew. */
-    this.onRoom = () => {};
+    /** (room, after): its stream continues there, after a gap or a rollback. */
+    this.onRestarted = () => {};
     /** (room, message, code): it is none of one's own any more. */
     this.onEnded = () => {};
-    /** (room): somebody writes there. */
+    /** (room, user): somebody writes there. */
     this.onTyping = () => {};
-    /** (room, item): any item of a stream, also a change of a message that is not here. */
-    this.onStreamed = () => {};
     /** (text): whether it mentions the user. */
     this.mentionsMe = () => false;
     client.onItems = (key, items) => {
       const room = this.all.get(key);
       if (room) for (const item of items) this.#take(room, item);
+      if (room) this.onItems(room, items);
       this.onList();
     };
-    client.onSkipped = key => this.#again(this.all.get(key)).catch(() => {}); // Whoever opens it asks again.
+    client.onSkipped = (key, after) => this.#again(this.all.get(key), after);
     client.onRewound = (key, after) => {
       this.all.get(key)?.rewind(after);
-      client.onSkipped(key);
+      client.onSkipped(key, after);
     };
     client.onRooms = () => this.refresh().catch(() => {});
     client.onRoomEnded = (key, code, message) => {
@@ -55,9 +53,7 @@ export class Rooms {
     };
     client.onTyping = (key, user) => {
       const room = this.all.get(key);
-      if (!room) return;
-      room.typing.set(user, Date.now() + TYPING_SHOWN_MS);
-      this.onTyping(room);
+      if (room) this.onTyping(room, user);
     };
   }
 
@@ -91,8 +87,8 @@ export class Rooms {
     this.onList();
   }
 
-  /** Joins a room, or opens one that is there, back to a message if one is given. A name is taken as the cluster writes it in its lists. */
-  async open(name, seq = Infinity) {
+  /** Joins a room, or opens one that is there. A name is taken as the cluster writes it in its lists. */
+  async open(name) {
     const key = formOf(name);
     const room = this.#of(key);
     if (!room.isFollowed || room.isInvited) {
@@ -104,31 +100,16 @@ export class Rooms {
       }
       this.refresh().catch(() => {});
     }
-    if (room.items === null) await this.earlier(room);
-    while (room.from > seq && !room.isWhole) await this.earlier(room, PAGE_MAX);
+    await room.joined; // Its stream begins at the head that the join gives.
     return room;
   }
 
   async create(key, title) {
-    await this.#client.create(key, { title });
+    const { members, head } = await this.#client.create(key, { title });
     const room = this.#of(key);
-    Object.assign(room, { title, role: 'owner', isFollowed: true, at: Date.now() });
-    await this.earlier(room);
+    Object.assign(room, { title, role: 'owner', isFollowed: true, at: Date.now(), head: Math.max(room.head, head) });
+    room.counted(members, head);
     return room;
-  }
-
-  /** Reads a page more of what was said before. */
-  async earlier(room, limit = PAGE) {
-    const before = Math.min(room.from, room.head + 1);
-    const isFirst = room.items === null;
-    room.items ??= []; // What comes meanwhile is kept.
-    try {
-      const { items, begins } = await this.#client.historyBefore(room.key, Math.max(1, before), limit);
-      room.precede(items, begins);
-    } catch (error) {
-      if (isFirst) room.items = null;
-      throw error;
-    }
   }
 
   async leave(room) {
@@ -138,12 +119,11 @@ export class Rooms {
     this.onList();
   }
 
-  /** Somebody has seen it to its end. */
-  markRead(room) {
-    room.unread = room.mentions = 0;
-    if (room.read >= room.head) return;
-    room.read = room.head;
-    this.#client.read(room.key, room.head).catch(() => {}); // The next one says it too.
+  /** The user has seen a room up to an item. messages: those that were unread until now. */
+  markRead(room, seq, messages) {
+    const counts = [room.unread, room.mentions].join();
+    room.markRead(seq, messages.length, messages.filter(item => this.mentionsMe(item.text)).length);
+    if (counts !== [room.unread, room.mentions].join()) this.onList();
   }
 
   #of(key) {
@@ -154,7 +134,8 @@ export class Rooms {
   async #follow(room) {
     room.isFollowed = room.isJoining = true;
     try {
-      const { members, head } = await this.#client.join(room.key, { newest: 0 });
+      room.joined = this.#client.join(room.key, { newest: 0 });
+      const { members, head } = await room.joined;
       room.counted(members, head);
       room.isInvited = false;
       room.head = Math.max(room.head, head);
@@ -168,20 +149,25 @@ export class Rooms {
 
   #take(room, item) {
     const [isNew, isOwn] = [item.kind === 'message' && item.seq > room.head, item.user === this.#client.user];
-    const shown = room.take(item);
-    if (isNew && !isOwn) room.unread++;
-    if (isNew && !isOwn && this.mentionsMe(item.text)) room.mentions++;
-    this.onStreamed(room, item);
-    if (isNew && isOwn) room.acknowledge(item.text);
+    const isUnreadChange = ['edited', 'deleted'].includes(item.kind) && item.of > room.read && item.text !== null;
+    room.take(item);
+    if (isNew && !isOwn) room.addUnread(item.seq, this.mentionsMe(item.text));
+    if (isUnreadChange && !room.changeUnread(item, this.mentionsMe(item.text))) this.#recount(room);
     if (item.kind === 'did' && item.whom === this.#client.user && ROLES.includes(item.act)) room.role = item.act;
-    if (shown) this.onItem(room, shown);
     if (isNew && !isOwn) this.onNews(room, item);
   }
 
-  async #again(room) {
+  #recount(room) {
+    room.recounting ??= setTimeout(() => {
+      Object.assign(room, { recounting: null, isCounted: false });
+      this.refresh().catch(() => {});
+    }, RECOUNT_AFTER_MS);
+  }
+
+  #again(room, after) {
     if (!room) return;
-    room.skip();
-    await this.refresh();
-    await this.onRoom(room);
+    room.skip(after);
+    this.onRestarted(room, after);
+    this.refresh().catch(() => {}); // The next connection asks again.
   }
 }

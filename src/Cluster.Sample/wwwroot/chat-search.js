@@ -1,8 +1,9 @@
-// Finds messages in all rooms of whoever uses the chat page.
+// Finds messages in all rooms of whoever uses the chat page: by their words, or those that mention the user.
 
 import { byArrows } from './chat-keys.js';
 import { locale, t } from './language.js';
 import { $, apart, attempt, button, element, timeOf } from './page.js';
+import { unformatted } from './room/text.js';
 import { isComposing } from './shell/controls.js';
 import { named } from './shell/names.js';
 
@@ -13,7 +14,6 @@ const BEFORE = 30;
 const SHOWN = 120;
 
 export class Search {
-  #client;
   #parts;
   #stop;
   #turn = 0;
@@ -21,14 +21,21 @@ export class Search {
 
   /** parts: {form, input, facts, list, rooms}: what is found takes the place of the rooms. labelOf(key): what a room is called; choose(room, item): one was pressed; roomNow(): the key of the open room. */
   constructor(client, parts, { labelOf, choose, roomNow }) {
-    [this.#client, this.#parts] = [client, parts];
+    this.#parts = parts;
     this.#stop = byArrows(parts.list, 'button', parts.input);
     const begin = event => {
       event.preventDefault();
       const day = (id, time) => ($(id).value ? new Date(`${$(id).value}T${time}`) : undefined);
       const filters = { room: $('here').checked ? roomNow() : undefined, author: $('author').value.trim() || undefined, since: day('since', '00:00'), until: day('until', '23:59:59.999') };
-      attempt(() => this.#find(parts.input.value.trim(), filters, labelOf, choose));
+      const text = parts.input.value.trim();
+      if (!text) return this.end();
+      attempt(() => this.#find(before => client.search(text, { ...filters, before, limit: FOUND_MAX }), text, labelOf, choose));
     };
+    $('mentions').addEventListener('click', () => {
+      const wasShown = $('mentions').ariaPressed === 'true';
+      this.end();
+      if (!wasShown) attempt(() => this.#find(before => client.mentions({ before, limit: FOUND_MAX }), '', labelOf, choose));
+    });
     parts.form.addEventListener('submit', begin);
     $('filters').addEventListener('change', begin);
     $('more-found').addEventListener('click', () => attempt(() => this.#next?.()));
@@ -40,24 +47,24 @@ export class Search {
     });
   }
 
-  async #find(text, filters, labelOf, choose) {
+  /** ask(before): a page. text: what is looked for; empty for mentions. after: where the page before ended. */
+  async #find(ask, text, labelOf, choose, after) {
     const turn = ++this.#turn;
-    if (!text) return this.end();
-    let page = { before: filters.before };
+    let page = { before: after };
     // A page may be empty and not the last, above all while the server builds its index.
     for (let asked = 0; asked < EMPTY_PAGES_MAX; asked++) {
-      page = await this.#client.search(text, { ...filters, before: page.before, limit: FOUND_MAX });
+      page = await ask(page.before);
       if (turn !== this.#turn) return;
       if (page.found.length > 0 || !page.before) break;
     }
     const { found, before, partial } = page;
     const { list, facts } = this.#parts;
-    this.#show(true);
-    if (!filters.before) list.replaceChildren();
+    this.#show(true, text === '');
+    if (!after) list.replaceChildren();
     list.append(...found.map(({ room, item }) => entryOf(labelOf(room), item, text, () => choose(room, item))));
     this.#stop();
     const count = list.childElementCount;
-    this.#next = () => this.#find(text, { ...filters, before }, labelOf, choose);
+    this.#next = () => this.#find(ask, text, labelOf, choose, before);
     $('more-found').hidden = !before || count >= LISTED_MAX;
     facts.textContent = count === 0 ? t('Nothing was found.') : t('{count} message|{count} messages', { count });
     if (partial || (count === 0 && before)) facts.append(` ${t('(Older messages were not searched.)')}`);
@@ -70,10 +77,12 @@ export class Search {
     this.#show(false);
   }
 
-  #show(isFound) {
+  #show(isFound, isMentions = false) {
     [this.#parts.list.hidden, this.#parts.rooms.hidden] = [!isFound, isFound];
     this.#parts.facts.textContent = '';
-    $('filters').hidden = !isFound;
+    $('filters').hidden = !isFound || isMentions;
+    $('mentions').ariaPressed = String(isMentions);
+    $('mentions').hidden = isFound && !isMentions;
     $('more-found').hidden = true;
     if (!isFound) this.#parts.form.reset();
   }
@@ -85,7 +94,7 @@ function entryOf(label, item, words, choose) {
   when.textContent = new Date(item.at).toLocaleDateString(locale);
   where.append(apart(label), ' · ', named(item.user), ' · ', when);
   choice.append(where);
-  if (item.text) choice.append(partOf(item.text, words));
+  if (item.text) choice.append(partOf(words ? item.text : unformatted(item.text, true), words));
   // The names of files are searched too.
   if (item.files.length > 0) choice.append(partOf(item.files.map(file => `📎 ${file.name.normalize()}`).join(' '), words));
   entry.append(choice);

@@ -2,7 +2,6 @@
 
 import { addressOf, directRoom } from './actor-cluster-client.js';
 import { About } from './chat-about.js';
-import { lineOf } from './chat-lines.js';
 import { RoomList } from './chat-list.js';
 import { Messages } from './chat-messages.js';
 import { notify, offerNotifications } from './chat-notify.js';
@@ -11,19 +10,16 @@ import { Room } from './chat-room.js';
 import { Rooms } from './chat-rooms.js';
 import { Search } from './chat-search.js';
 import { OwnStatus } from './chat-self.js';
-import { Writer } from './chat-writer.js';
-import { explain, t, tNodes } from './language.js';
+import { explain, t } from './language.js';
 import { $, apart, attempt, connect, notice, sure } from './page.js';
+import { Completion } from './room/completion.js';
+import { mentionsUser } from './room/mentions.js';
 import { fragmentOf, placeOf } from './rooms/address.js';
 import { startCall } from './rooms/calls.js';
 import { Directory } from './rooms/directory.js';
 import { Finder } from './rooms/finder.js';
-import { mentionable } from './rooms/mentionable.js';
-import { isFor } from './rooms/message-text.js';
-import { Thread } from './rooms/thread.js';
-import { Completion } from './shell/completion.js';
 import { copyLink } from './shell/controls.js';
-import { nameOf, named, names } from './shell/names.js';
+import { knownProfiles, nameOf, names } from './shell/names.js';
 
 /** There a keyboard would come up with the focus, over half of the page. */
 const isTouched = matchMedia('(hover: none)').matches;
@@ -34,15 +30,12 @@ let people;
 let list;
 let about;
 let messages;
-let writer;
 let own;
 let search;
 let finder;
 let directory;
-let thread;
 let current = null;
 let choices = 0;
-let typingShown = 0;
 
 $('browse').addEventListener('click', () => {
   show(null);
@@ -54,23 +47,21 @@ $('call').addEventListener('click', () => {
   attempt(() => startCall(client, current.key, title));
 });
 $('room-link').addEventListener('click', () => copyLink(linkTo(current.key)));
-$('more').addEventListener('click', () => thread.close());
 addEventListener('hashchange', () => { if (rooms) attempt(follow); });
 $('back').addEventListener('click', () => {
+  if (messages.hasPanel) return messages.closePanel();
   $('chat').dataset.view = 'rooms';
   document.querySelector('#rooms [aria-current="true"]')?.focus();
 });
 $('accept').addEventListener('click', () => attempt(() => choose(() => rooms.open(current.key))));
 $('decline').addEventListener('click', () => attempt(() => leave(current)));
 $('later').addEventListener('click', () => show(null));
-document.addEventListener('visibilitychange', look);
 document.addEventListener('keydown', event => {
   if (event.key !== 'k' || !(event.ctrlKey || event.metaKey) || !client) return;
   event.preventDefault();
   $('chat').dataset.view = 'rooms';
   $('room-name').focus();
 });
-addEventListener('beforeunload', event => { if ([...rooms?.all.values() ?? []].some(room => room.pending.length > 0)) event.preventDefault(); });
 
 const linkTo = (key, seq) => new URL(fragmentOf(key, client.user, seq), new URL('.', location)).href;
 
@@ -96,35 +87,32 @@ async function go(key) {
   else await choose(() => rooms.open(key));
 }
 
-/** Shows the room that is found, unless another one was chosen meanwhile. */
-async function choose(find) {
+/** Shows the room that is found, at a message if one is given, unless another one was chosen meanwhile. */
+async function choose(find, seq) {
   const turn = ++choices;
   const room = await find();
-  if (room?.items === null) await rooms.earlier(room);
-  if (turn === choices) show(room);
+  if (turn === choices) show(room, seq);
 }
 
-function show(room) {
+function show(room, seq) {
   choices++;
   current = room;
   $('chat').dataset.view = room ? 'room' : 'rooms';
   const part = !room ? 'none' : room.isInvited ? 'invitation' : 'room';
   for (const id of ['none', 'invitation', 'room']) $(id).hidden = id !== part;
   const place = placeOf(location.hash, client.user);
-  if (place?.key !== room?.key) history.pushState(null, '', room ? fragmentOf(room.key, client.user) : location.pathname + location.search);
+  const address = room ? fragmentOf(room.key, client.user) : location.pathname + location.search;
+  if (history.state?.isPanel) history.replaceState(null, '', address);
+  else if (place?.key !== room?.key) history.pushState(null, '', address);
   if (!room) directory.show();
   finder.clear();
-  thread.close();
   about.show(part === 'room' ? room : null);
-  writer.open(part === 'room' ? room : null);
+  messages.show(part === 'room' ? room : null, seq);
   if (part === 'invitation') {
     $('invited-to').replaceChildren(apart(room.label));
     $('invited-to').focus();
   } else if (part === 'room') {
-    messages.show(room, room.unread > 0 ? room.read : Infinity);
-    showTyping();
-    look();
-    $(isTouched ? 'title' : 'text').focus();
+    (isTouched ? $('title') : messages).focus();
   } else if (!isTouched) $('room-name').focus();
   showList();
 }
@@ -136,50 +124,19 @@ async function leave(room) {
   if (room === current) show(null);
 }
 
-function lineFor(item) {
-  const { key, role } = current; // Another room may be shown by the time that one of these is called.
-  return lineOf(item, {
-    me: client.user,
-    role,
-    find: seq => rooms.all.get(key)?.find(seq) ?? null,
-    replies: rooms.all.get(key)?.repliesTo(item.seq) ?? 0,
-    deeds: {
-      thread: message => {
-        about.close();
-        return thread.open(key, message);
-      },
-      link: ({ seq }) => copyLink(linkTo(key, seq)),
-      react: ({ seq }, emoji, off) => client.react(key, seq, emoji, { off }),
-      answer: message => writer.answer(message),
-      edit: message => writer.edit(message),
-      show: seq => showFound(key, { seq }),
-      remove: async ({ seq }) => { if (await sure(t('Delete this message for everybody?'), t('Delete'))) await client.delete(key, seq); },
-      addressOf: ({ id }) => client.file(key, id),
-    },
-  });
+function showItems(room, items) {
+  messages.take(room, items);
+  if (room === current) about.take(items);
 }
 
-function showItem(room, item) {
-  if (room !== current) return;
-  messages.take(item);
-  about.take(item);
-  showTyping();
-  look();
-}
-
-function showTyping() {
-  clearTimeout(typingShown);
-  if (!current) return;
-  for (const [user, until] of current.typing) if (until <= Date.now()) current.typing.delete(user);
-  const users = [...current.typing.keys()];
-  const who = document.createElement('span');
-  who.append(...users.slice(0, 3).flatMap((user, i) => [i > 0 ? ', ' : '', named(user)]));
-  $('typing').replaceChildren(...users.length > 0 ? tNodes('{names} is writing…|{names} are writing…', { names: who, count: users.length }) : []);
-  if (users.length > 0) typingShown = setTimeout(showTyping, 1000);
+function describe(room, { topic, admin }) {
+  Object.assign(room, { topic, isAdmin: admin === true });
+  if (room === current) about.draw();
 }
 
 function showList() {
   list.show(rooms.list, current, people);
+  messages.update();
   watch();
   const unread = rooms.list.filter(room => room.unread > 0 || room.isInvited).length;
   document.title = `${unread > 0 ? `(${unread}) ` : ''}${current ? `${current.label} – ` : ''}ActorCluster`;
@@ -197,17 +154,8 @@ function showPeople(changed) {
   if (self) own.heard(self);
 }
 
-/** What is on the screen is read. */
-function look() {
-  if (!current || current.isInvited || document.hidden || $('chat').dataset.view !== 'room') return;
-  const had = current.unread;
-  rooms.markRead(current);
-  if (had > 0) showList();
-}
-
 async function showFound(key, { seq }) {
-  await choose(() => rooms.open(key, seq));
-  if (current?.key === key && !messages.reveal(seq)) notice(t('There is no such message, or it was deleted.'));
+  await choose(() => rooms.open(key), seq);
 }
 
 async function start() {
@@ -221,11 +169,10 @@ async function start() {
   rooms = new Rooms(client);
   list = new RoomList($('rooms'), $('room-name'), go);
   about = new About(client, people, { talk: user => choose(() => rooms.open(directRoom(user))), leave });
-  messages = new Messages({ list: $('messages'), newest: $('newest'), heard: $('heard') }, { me: client.user, lineOf: lineFor, earlier: room => rooms.earlier(room) });
-  for (const id of ['text', 'thread-text']) new Completion($(id), mentionable(client, () => current.key));
-  new Completion($('whom'), async text => (await client.searchUsers(text)).profiles);
-  new Completion($('author'), async text => (await client.searchUsers(text)).profiles);
-  thread = new Thread(client);
+  messages = new Messages(client, {
+    read: (room, seq, read) => rooms.markRead(room, seq, read), described: describe, link: (room, seq) => copyLink(linkTo(room.key, seq)),
+  });
+  for (const id of ['whom', 'author']) new Completion($(id), async text => (await client.searchUsers(text)).profiles, t('People'));
   directory = new Directory(client, go);
   finder = new Finder(client, {
     filter: text => {
@@ -240,25 +187,22 @@ async function start() {
     showList();
     about.draw();
   });
-  rooms.mentionsMe = text => isFor(text, client.user);
-  rooms.onStreamed = (room, item) => thread.take(room.key, item);
-  writer = new Writer(client, room => { if (room === current) messages.showPending(); });
+  rooms.mentionsMe = text => mentionsUser(text, client.user, knownProfiles());
   own = new OwnStatus(client);
   search = new Search(client, { form: $('search'), input: $('wanted'), facts: $('found-facts'), list: $('found'), rooms: $('rooms') }, {
     labelOf: key => (rooms.all.get(key) ?? new Room(key)).label, choose: showFound, roomNow: () => current?.key,
   });
   people.onChange = showPeople;
-  about.onMembers = () => watch();
-  rooms.onList = showList;
-  rooms.onItem = showItem;
-  rooms.onEnded = (room, message, code) => { if (room === current) notice(`${room.label}: ${explain({ code, message })}`); };
-  rooms.onTyping = room => { if (room === current) showTyping(); };
-  rooms.onNews = (room, item) => notify(room, item, client.user);
-  rooms.onRoom = async room => {
-    if (room !== current) return;
-    if (room.items === null) await rooms.earlier(room);
-    if (room === current) messages.show(room, room.unread > 0 ? room.read : Infinity);
+  about.onMembers = () => {
+    watch();
+    messages.update(); // On a narrow page they cover the messages.
   };
+  rooms.onList = showList;
+  rooms.onItems = showItems;
+  rooms.onEnded = (room, message, code) => { if (room === current) notice(`${room.label}: ${explain({ code, message })}`); };
+  rooms.onTyping = (room, user) => messages.showTyping(room, user);
+  rooms.onNews = (room, item) => notify(room, item, client.user);
+  rooms.onRestarted = (room, after) => messages.restart(room, after);
   offerNotifications();
   if (!isTouched) $('room-name').focus();
   await rooms.refresh();

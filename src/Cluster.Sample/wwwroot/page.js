@@ -3,7 +3,7 @@
 import { ClusterClient } from './actor-cluster-client.js';
 import { explain, locale, t, tNodes } from './language.js';
 import { signInAddress, whoIsHere } from './shell/header.js';
-import { learnNames, named } from './shell/names.js';
+import { knownProfiles, learnNames, named } from './shell/names.js';
 
 const LOST = t('No connection, trying again…');
 const DONE_SHOWN_MS = 5000;
@@ -76,13 +76,6 @@ export function sure(question, verb) {
   }));
 }
 
-/** A new line at the end; whoever reads further up is left there. */
-export function append(list, ...lines) {
-  const isAtEnd = list.scrollHeight - list.scrollTop - list.clientHeight < 60;
-  list.append(...lines);
-  if (isAtEnd) list.scrollTop = list.scrollHeight;
-}
-
 /** A connected client of whoever uses the page. ?user= names him on the server's own machine; else he signs in, and null is given while the browser goes there. */
 export async function connect(options = {}, onConnected = () => {}) {
   const user = new URLSearchParams(location.search).get('user');
@@ -92,6 +85,7 @@ export async function connect(options = {}, onConnected = () => {}) {
   client.onConnection = change => {
     showConnection(client, change);
     if (change.state === 'ended' && options.accessToken) $('connection').replaceChildren(); // A guest cannot sign in.
+    if (change.state === 'connected') knownProfiles().expire();
     if (change.state === 'connected') onConnected(client);
   };
   await client.connect();

@@ -1,5 +1,6 @@
 // The sign-in page. The server decides who may do what, and where to go on; this page asks it and shows its words.
 
+import { forgetDrafts } from './chat-writer.js';
 import { explain, t } from './language.js';
 import { showNavigation } from './shell/header.js';
 import { ask as askServer } from './shell/server.js';
@@ -46,6 +47,7 @@ $('switch').addEventListener('click', () => {
 });
 
 $('sign-out').addEventListener('click', async () => {
+  forgetDrafts();
   if (await ask('sign-out', {})) location.reload();
 });
 

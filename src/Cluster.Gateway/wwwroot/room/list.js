@@ -84,13 +84,13 @@ export class LineList {
     const focusedSeq = focused?.closest('li')?.dataset.seq;
 
     this.#reconcile(rows);
+    this.#lines.get(this.#found)?.node.classList.add('found');
 
     const kept = this.#message(anchor?.dataset.seq);
     if (kept) this.#scrollTo(kept.offsetTop - anchorOffset);
     else if (this.follows) this.#scrollTo(this.node.scrollHeight);
     this.#mayFollow = isComplete;
     this.follows = isComplete && (this.follows || (this.isVisible && this.#distanceToEnd < 1));
-    this.#lines.get(this.#found)?.node.classList.add('found');
     if (focused && !this.node.querySelector(':focus')) this.#refocus(this.#message(focusedSeq), focused.getAttribute('data-key'));
     this.#activate(this.node.querySelector(':focus'));
   }

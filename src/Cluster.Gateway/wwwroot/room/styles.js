@@ -27,7 +27,7 @@ a { color: inherit; }
   position: relative; display: flex; flex-direction: column; height: 100%; overflow: hidden;
   color: var(--_text); background: var(--_background); border: 1px solid var(--_border); border-radius: var(--_radius);
 }
-.unseen, .continues .head, .own .author, .system .author {
+.unseen, .continues:not(.found) .head, .own .author, .system .author {
   position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap;
 }
 .status { padding: .4em 1em; font-size: .9em; text-align: center; background: var(--_bubble); }
@@ -81,7 +81,7 @@ button.bar:enabled:hover { background: var(--_bubble); }
   text-align: center; font-weight: 600; color: #fff; background: oklch(45% .1 var(--_hue)); border-radius: 50%;
 }
 .avatar img { position: absolute; inset: 0; width: 100%; height: 100%; object-fit: cover; }
-.own .avatar, .system .avatar, .continues .avatar { display: none; }
+.own .avatar, .system .avatar, .continues:not(.found) .avatar { display: none; }
 .bubble {
   max-width: 85%; padding: .45em .8em; overflow: hidden; overflow-wrap: anywhere;
   background: var(--_bubble); border-radius: var(--_radius);
@@ -120,7 +120,10 @@ button.bar:enabled:hover { background: var(--_bubble); }
 .actions button:hover, .attach:hover { background: var(--_bubble); }
 .more { display: flex; flex-wrap: wrap; width: 0; min-width: 100%; border-top: 1px solid var(--_border); }
 .message.active .actions { display: flex; z-index: 2; }
-@media (hover: hover) { .message:hover .actions { display: flex; } }
+@media (hover: hover) {
+  .message:hover .actions { display: flex; }
+  .message[data-seq]:not(.found):hover { background: color-mix(in srgb, var(--_text) 3%, transparent); }
+}
 @media (pointer: coarse) {
   .actions { top: 100%; }
   .actions button, .chip button, .bar { min-width: 2.75em; min-height: 2.75em; }

@@ -1,5 +1,6 @@
 // The page of the user's own account: display name, password and sessions.
 
+import { forgetDrafts } from '../chat-writer.js';
 import { locale, t } from '../language.js';
 import { $, attempt, button, notice } from '../page.js';
 import { element } from '../room/dom.js';
@@ -52,6 +53,7 @@ onUse('changing', async () => {
 onUse('end-others', async () => show(await ask('end-session', {})));
 onUse('sign-out', async () => {
   await ask('sign-out', {});
+  forgetDrafts();
   location.assign('sign-in.html');
 });
 

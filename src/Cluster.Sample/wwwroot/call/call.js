@@ -38,7 +38,7 @@ export class Call {
     this.#devices = devices;
     this.#me = client.user ?? '';
     this.#stage = new Stage(conference, this.#me);
-    this.#chat = new SideChat(conference, this.#me);
+    this.#chat = new SideChat(client, conference);
     this.#sender = new Sender(conference, devices, (kind, video) => this.#stage.show(this.#me, kind, video));
     const { streams } = conference;
     conference.onEnded = (code, message) => this.#end({ code, message });
@@ -70,11 +70,13 @@ export class Call {
     new ResizeObserver(() => this.#stage.draw()).observe($('people'));
     this.#draw();
     $('mute').focus();
-    Promise.all([this.#sender.send(), this.#chat.start()]).catch(error => notice(explain(error)));
+    this.#chat.start();
+    this.#sender.send().catch(error => notice(explain(error)));
 
     const ending = await this.#ended;
     this.#sender.stop();
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
+    if (ending?.code === 'Ended') this.#chat.showAfterEnd();
     return ending;
   }
 
@@ -84,7 +86,12 @@ export class Call {
     onUse('camera', () => this.#devices.turn('camera', !this.#devices.isOn('camera')));
     onUse('screen', () => this.#sender.toggleScreen());
     onUse('hand', () => conference.do(conference.people.get(this.#me)?.hand ? 'unhand' : 'hand'));
-    onUse('show-chat', () => togglePanel('chat'));
+    onUse('show-chat', () => {
+      togglePanel('chat');
+      if ($('chat-panel').hidden) return;
+      $('show-chat').classList.remove('unread');
+      this.#chat.focus();
+    });
     onUse('show-people', () => togglePanel('people'));
     onUse('layout', () => {
       this.#stage.followsSpeaker = !this.#stage.followsSpeaker;
@@ -151,6 +158,7 @@ export class Call {
     field('pin').checked = pinned;
     drawRoster(this.#conference, this.#me);
     this.#stage.draw();
+    this.#chat.draw();
   }
 }
 
@@ -161,8 +169,4 @@ function togglePanel(wanted) {
     $(`${name}-panel`).hidden = !isOpen;
     $(`show-${name}`).ariaExpanded = `${isOpen}`;
   }
-  if ($('chat-panel').hidden) return;
-  $('show-chat').classList.remove('unread');
-  $('messages').scrollTop = $('messages').scrollHeight;
-  $('text').focus();
 }

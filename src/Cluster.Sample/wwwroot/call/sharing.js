@@ -2,7 +2,7 @@
 
 import { explain, locale, t } from '../language.js';
 import { $ } from '../page.js';
-import { Completion } from '../shell/completion.js';
+import { Completion } from '../room/completion.js';
 import { byId, field, onUse } from '../shell/controls.js';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -14,7 +14,7 @@ const DAY_MS = 24 * 60 * 60 * 1000;
 export function offerSharing(client, conference) {
   const page = new URL('conference.html', location.href).href;
   field('link').value = `${page}?${new URLSearchParams({ name: conference.name })}`;
-  new Completion(field('whom'), async text => (await client.searchUsers(text)).profiles);
+  new Completion(field('whom'), async text => (await client.searchUsers(text)).profiles, t('People'));
   onUse('share', () => {
     $('shared').textContent = '';
     byId('sharing', HTMLDialogElement).showModal();

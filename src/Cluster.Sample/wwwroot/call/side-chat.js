@@ -1,62 +1,70 @@
-// The chat beside a conference.
+// The chat beside a conference, in the SDK's room view.
 
-import { t } from '../language.js';
-import { $, append, attempt, button, sure, timeOf } from '../page.js';
-import { element } from '../room/dom.js';
-import { field, isComposing, onUse } from '../shell/controls.js';
-import { formatted } from '../shell/markdown.js';
-import { named } from '../shell/names.js';
-
-/** @import { Item } from '../actor-cluster-client.js' */
-
-const LINES_MAX = 500;
-const EARLIER_ITEMS = 200;
+import { conferenceKey } from '../actor-cluster-client.js';
+import { $ } from '../page.js';
+import { Conversation } from '../room/conversation.js';
+import { Drafts } from '../room/drafts.js';
+import { knownProfiles } from '../shell/names.js';
+import { roomViewIn } from '../shell/room-view.js';
 
 export class SideChat {
   #conference;
-  #me;
-  #list = $('messages');
+  #conversation;
+  #since = 0;
+  #view = roomViewIn($('messages'), { drafts: new Drafts() });
 
   /**
    * Make it before the user joins, so that it misses no message.
+   * @param {import('../actor-cluster-client.js').ClusterClient} client
    * @param {import('../actor-cluster-conference.js').Conference} conference
-   * @param {string} me
    */
-  constructor(conference, me) {
+  constructor(client, conference) {
+    const conversation = new Conversation(client, conferenceKey(conference.name), knownProfiles());
     this.#conference = conference;
-    this.#me = me;
+    this.#conversation = conversation;
     conference.onMessage = item => {
-      append(this.#list, this.#lineOf(item));
-      if (this.#list.childElementCount > LINES_MAX) this.#list.firstElementChild?.remove();
+      conversation.take([item]);
       $('show-chat').classList.toggle('unread', $('chat-panel').hidden === true);
     };
-    conference.onDeleted = deleted => this.#remove(seq => seq === deleted);
-    conference.onRewound = after => this.#remove(seq => seq > after);
+    conference.onDeleted = of => conversation.take([deletionOf(of, conversation.pager.head)]);
+    conference.onRewound = after => conversation.restart(after);
   }
 
-  async start() {
-    const input = field('text');
-    input.addEventListener('keydown', event => { if (event.key === 'Enter' && isComposing(event)) event.preventDefault(); });
-    onUse('say', () => {
-      const text = input.value;
-      input.value = '';
-      return text.trim() && attempt(() => this.#conference.say(text), () => { input.value ||= text; }); // A rejected text is not lost.
-    });
+  start() {
+    this.#conversation.state = 'connected'; // The page's header shows the connection.
+    this.#since = this.#conference.since;
+    this.#conversation.start(this.#since);
+    this.#view.show(this.#conversation);
+  }
+
+  focus() { this.#view.focus(); }
+
+  /** Hosts may delete any message. A user who was away for long has joined again, and the stream has a gap. */
+  draw() {
+    const conversation = this.#conversation;
     const { since } = this.#conference;
-    const { items } = await this.#conference.history(Math.max(0, since - EARLIER_ITEMS), EARLIER_ITEMS);
-    this.#list.prepend(...items.filter(({ kind, seq, deleted }) => kind === 'message' && seq <= since && !deleted).map(this.#lineOf, this));
+    if (since !== this.#since) conversation.restart(Math.max(since, conversation.pager.head));
+    this.#since = since;
+    const role = this.#conference.hosts.has(conversation.client.user ?? '') ? 'moderator' : 'member';
+    if (role === conversation.role) return;
+    conversation.role = role;
+    this.#view.update();
   }
 
-  /** @param {(seq: number) => boolean} isGone */
-  #remove(isGone) {
-    for (const line of [...this.#list.children]) if (isGone(Number(line.getAttribute('data-seq')))) line.remove();
-  }
-
-  /** @param {Item} item */
-  #lineOf({ seq, user, at, text }) {
-    const remove = async () => await sure(t('Delete this message for everybody?'), t('Delete')) && this.#conference.delete(seq);
-    const mayDelete = user === this.#me || this.#conference.hosts.has(this.#me);
-    const head = element('div', {}, named(user, 'who'), timeOf(at), mayDelete && button(t('Delete'), remove));
-    return element('li', { 'data-seq': `${seq}` }, head, formatted(text ?? ''));
+  /** Moves the chat to the last page. The server keeps it readable until the next meeting begins. */
+  showAfterEnd() {
+    this.#conversation.isReadOnly = true;
+    if (this.#conversation.pager.timeline?.items.length === 0 && !this.#conversation.pager.timeline.hasEarlier) return;
+    $('last-chat').append($('messages'));
+    $('last-chat').hidden = false;
+    this.#view.moved();
   }
 }
+
+/**
+ * A conference reports only which message was deleted.
+ * @param {number} of
+ * @param {number} seq
+ * @returns {import('../actor-cluster-client.js').Item}
+ */
+const deletionOf = (of, seq) => ({ kind: 'deleted', of, from: seq, seq, user: '', text: '', at: 0, joined: 0, left: 0, members: 0 });

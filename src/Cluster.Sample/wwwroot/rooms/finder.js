@@ -4,8 +4,8 @@ import { directRoom, privateRoom } from '../actor-cluster-client.js';
 import { t, tNodes } from '../language.js';
 import { $, attempt, button } from '../page.js';
 import { element, isolated } from '../room/dom.js';
+import { folded } from '../room/mentions.js';
 import { field, isComposing } from '../shell/controls.js';
-import { folded } from './mentions.js';
 
 /** @import { ClusterClient, ListedRoom, UserProfile } from '../actor-cluster-client.js' */
 /**
