@@ -10,7 +10,6 @@ using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
 using Akka.Actor;
-using Akka.Cluster;
 
 namespace ActorCluster.Commands;
 
@@ -20,6 +19,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     private readonly INodeView _node;
     private readonly RoomStore _store;
     private readonly EntityCalls _calls;
+    private readonly ReadMarkWriter _marks;
 
     public ChatHost(INodeView node, RoomSettings settings, RoomJournal journal, TimeProvider? clock = null, Meters? meters = null)
     {
@@ -28,6 +28,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         _calls = Entities.Calls;
         Presence = new PresenceHost(Entities);
         _store = new RoomStore(node, journal, Presence.Notice);
+        _marks = new ReadMarkWriter(_store.WriteAsync, TimeProvider.System);
+        _marks.Committed += Presence.AnnounceRead;
         Search = new MessageSearch(journal);
         Rooms = Entities.Regions.Add(ChatRoomRegion.Has, new EntityRegion("WithChatRooms()") { ShardOf = ChatRoomRegion.ShardOf });
         Conferences = Entities.Regions.Add(ConferenceKey.Is, new EntityRegion("WithConferences()"));
@@ -42,6 +44,12 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     {
         add => Presence.Noticed += value;
         remove => Presence.Noticed -= value;
+    }
+
+    public event Action<ReadMark>? MarkedRead
+    {
+        add => Presence.MarkedRead += value;
+        remove => Presence.MarkedRead -= value;
     }
 
     public event Action? WentBack
@@ -83,7 +91,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         Rooms.Connect(rooms);
         Conferences.Connect(conferences);
         Presence.Region.Connect(presence);
-        Presence.Start(Cluster.Get(system).SelfUniqueAddress);
+        Presence.Start(system);
         _store.System = system;
         Entities.Start(system, system.ActorOf(Props.Create(() => new InboxActor(Entities.Inbox, Presence)), PresenceRegion.Holder));
     }
@@ -107,6 +115,11 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     public void Tell(IEntityMessage message) => Entities.Regions.Tell(message);
 
     public void Type(string room, string user) => Tell(new RoomTyping(room, user));
+
+    public Task<bool> MarkReadAsync(ReadMark mark) => _marks.WriteAsync(mark);
+
+    /// <inheritdoc cref="ReadMarkWriter.FlushAsync" />
+    public Task FlushReadMarksAsync() => _marks.FlushAsync();
 
     public void Notice(string user) => Presence.Notice(user);
 

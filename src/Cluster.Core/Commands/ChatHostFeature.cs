@@ -5,6 +5,7 @@ using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
+using ActorCluster.Settings;
 using ActorCluster.Sharding;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -14,6 +15,8 @@ namespace ActorCluster.Commands;
 internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature chat, PresenceFeature presence, ConferencesFeature conferences)
     : NodeFeature
 {
+    private static readonly TimeSpan s_marksStoredWithin = TimeSpan.FromSeconds(2);
+
     private ImmutableArray<IChatFront> _transports = [];
 
     public ChatHost Host { get; } = host;
@@ -26,6 +29,7 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
         _transports = [.. context.Services.GetServices<IChatFront>()];
         if (!node.OwnsCluster && (chat.Plan ?? presence.Plan ?? conferences.Plan) is not null && context.Services.GetService<IChatHost>() is null)
             context.Log.Doubtful("IChatRooms, IPresence and IConferences cannot be injected on this node. Call services.AddClusterServices().");
+        Host.Presence.OtherNodes = OtherNodes;
         foreach (var (feature, region) in Regions)
         {
             region.WithoutHosts = () => feature.WithoutHosts;
@@ -45,7 +49,19 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
         return Task.CompletedTask;
     }
 
-    public override Task StopServingAsync() => Task.WhenAll(_transports.Select(front => front.StopAsync(node.End?.Reason ?? "this node stops")));
+    public override async Task StopServingAsync()
+    {
+        await Task.WhenAll(_transports.Select(front => front.StopAsync(node.End?.Reason ?? "this node stops"))).ConfigureAwait(false);
+
+        // A client that has closed does not send its last marks again. The node must be able to stop while the database hangs.
+        await Host.FlushReadMarksAsync().WaitAsync(s_marksStoredWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
 
     public override Task StoppedAsync() => Host.DisposeAsync().AsTask();
+
+    private List<ClientNode> OtherNodes() =>
+    [
+        .. node.Snapshot.Members.Where(member => member.Name != node.Name && member.Mode != NodeMode.BackEnd && node.IsParticipant(member))
+            .Select(member => new ClientNode(member.Address, member.Has(ReadNews.Capability))),
+    ];
 }

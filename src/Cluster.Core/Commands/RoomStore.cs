@@ -14,6 +14,7 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
 {
     private readonly CallOrder<(string User, string Room)> _hiding = new();
     private volatile ActorSystem? _system;
+    private ListReader? _lists;
 
     /// <summary>Its journal takes the writes; null while the node is no member.</summary>
     public ActorSystem? System
@@ -27,12 +28,15 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) =>
         ReadAsync(() => journal.ReadAsync(room, after, limit));
 
-    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0) => ReadAsync(async () =>
+    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part) => ReadAsync(async () =>
     {
-        var rooms = await journal.Lists.OfAsync(user, skip).ConfigureAwait(false);
+        var rooms = await journal.Lists.OfAsync(user, part.Skip, only: part.Room).ConfigureAwait(false);
         rooms = await journal.Unread.WithCountsAsync(user, rooms).ConfigureAwait(false);
         return await journal.Mentions.WithCountsAsync(user, rooms).ConfigureAwait(false);
     });
+
+    public Task<IReadOnlyList<OwnRoom>?> RoomsForClientAsync(string user, ListPart part) =>
+        LazyInitializer.EnsureInitialized(ref _lists, () => new ListReader(RoomsOfAsync, TimeProvider.System)).ReadAsync(user, part);
 
     public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) => HostException.OfStoreAsync(async () =>
     {
@@ -82,14 +86,15 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
 
     public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
 
-    public Task<bool> ReadUpToAsync(string room, string user, long seq) => WriteAsync(journal.Rows.Read(room, user, seq));
+    public Task<bool> WriteAsync(IReadOnlyList<ReadMark> marks) => WriteAsync(journal.Rows.Read(marks), marks.Count);
 
-    private async Task<bool> WriteAsync(StoreStatement statement)
+    private async Task<bool> WriteAsync(StoreStatement statement, int rows = 1)
     {
         if (_system is not { } system) return false;
         try
         {
-            await JournalStore.Of(system).WriteAsync(new StatementWork(statement, CancellationToken.None)).ConfigureAwait(false);
+            var work = new StatementWork(statement, CancellationToken.None) { Weight = rows };
+            await JournalStore.Of(system).WriteAsync(work).ConfigureAwait(false);
             return true;
         }
         catch (Exception e) when (IsOfTheStore(e))

@@ -7,12 +7,15 @@ namespace ActorCluster.Entities;
 /// <summary>Batches what the entities of this node send, as one batch for each node. Thread-safe.</summary>
 internal sealed class BatchSender : Batcher
 {
+    private const int SignalDelayMsMax = 100;
+
     private readonly Lock _lock = new();
     private readonly ConcurrentDictionary<IActorRef, PeerNode> _peers = new();
     private readonly List<(PeerNode Peer, List<IWire> Items)> _leaving = [];
     private readonly List<PeerNode> _due = [];
     private Action<PeerNode, IReadOnlyList<IWire>> _readOwn = static (_, _) => { };
     private volatile IActorRef? _self;
+    private bool _hasLateItems;
 
     /// <summary>Takes this node's batches; null until it serves.</summary>
     public IActorRef? Self => _self;
@@ -46,13 +49,11 @@ internal sealed class BatchSender : Batcher
 
     public void Send(PeerNode peer, IWire? item)
     {
-        lock (_lock)
-        {
-            if (peer.Waiting is null) _due.Add(peer);
-            peer.Waiting ??= [];
-            if (item is not null) peer.Waiting.Add(item);
-        }
-        Queued();
+        Append(peer, item);
+
+        // A signal, such as typing, may be late. On a busy node it leaves with the next batch, and costs no message of its own.
+        if (item is not IEntitySignal || peer.IsSelf) Queued();
+        else if (Interlocked.Exchange(ref _hasLateItems, true) is false) _ = SendLateItemsAsync();
     }
 
     protected override void SendQueued()
@@ -68,6 +69,23 @@ internal sealed class BatchSender : Batcher
         }
         foreach (var (peer, items) in _leaving) Deliver(peer, items);
         _leaving.Clear();
+    }
+
+    private void Append(PeerNode peer, IWire? item)
+    {
+        lock (_lock)
+        {
+            if (peer.Waiting is null) _due.Add(peer);
+            peer.Waiting ??= [];
+            if (item is not null) peer.Waiting.Add(item);
+        }
+    }
+
+    private async Task SendLateItemsAsync()
+    {
+        await Task.Delay(SignalDelayMsMax).ConfigureAwait(false);
+        Interlocked.Exchange(ref _hasLateItems, false);
+        Queued();
     }
 
     private void Deliver(PeerNode peer, List<IWire> items)

@@ -7,18 +7,14 @@ namespace ActorCluster.Entities;
 /// <summary>What entities need to know of the journal beside Akka.Persistence: whether their memory can be trusted. Thread-safe.</summary>
 internal class EntityJournal
 {
-    private readonly string _highest;
+    private readonly QueryBatcher<long> _highest;
     private int _losses;
 
     public EntityJournal(StoreAddress store)
     {
         Store = store;
         Reader = new StoreReader(store);
-        _highest = $"""
-            SELECT sequence_number FROM {store.Table(JournalSchema.Journal)}
-            WHERE persistence_id = @id
-            ORDER BY sequence_number DESC LIMIT 1
-            """;
+        _highest = RecoveryQueries.HighestOf(store, new StoreReader(store)); // Its own, so that no answer waits behind long reads.
     }
 
     public StoreAddress Store { get; }
@@ -36,9 +32,7 @@ internal class EntityJournal
     /// <summary>The database may have lost commits, as after its failover.</summary>
     public void WentBack() => Interlocked.Increment(ref _losses);
 
-    /// <summary>The sequence number of an entity's newest event; 0 for none.</summary>
+    /// <summary>The sequence number of an entity's newest event; 0 for none. Entities that ask at the same time share a query.</summary>
     /// <exception cref="DbException">The database does not answer.</exception>
-    public Task<long> HighestOfAsync(string persistenceId) => Reader.RunAsync(
-        new StoreStatement(_highest, ("id", persistenceId)),
-        async reader => await reader.ReadAsync().ConfigureAwait(false) ? reader.GetInt64(0) : 0);
+    public Task<long> HighestOfAsync(string persistenceId) => _highest.ReadAsync(new QueryKey(persistenceId, 0), CancellationToken.None);
 }

@@ -39,6 +39,13 @@ internal sealed class RecoveryQueries
     public Task<List<PersistedRow>?> EventsAsync(string id, long from, long count) =>
         _events.ReadAsync(new QueryKey(id, from, Math.Min(count, PageSize)), CancellationToken.None);
 
+    /// <summary>The query of <see cref="HighestAsync"/> by itself, for a caller whose tables exist.</summary>
+    public static QueryBatcher<long> HighestOf(StoreAddress store, StoreReader reader)
+    {
+        var sql = HighestSql(store);
+        return new(keys => reader.RunAsync(new StoreStatement(sql, store.Sql.Keys(keys)), rows => NumbersAsync(rows, keys.Count)));
+    }
+
     private static string SnapshotsSql(StoreAddress store)
     {
         var table = store.Table(JournalSchema.Snapshots);

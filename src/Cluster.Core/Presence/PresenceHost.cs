@@ -1,4 +1,5 @@
 using ActorCluster.Entities;
+using ActorCluster.Rooms;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -10,21 +11,41 @@ internal sealed class PresenceHost : IPresenceHost
     private readonly EntityHost _entities;
     private readonly PresenceHoldings _holdings = new();
     private readonly PresenceWatches _watches = new();
+    private readonly ReadAnnouncer _reads;
+    private volatile ActorSystem? _system;
     private volatile UniqueAddress? _self;
 
     public PresenceHost(EntityHost entities)
     {
         _entities = entities;
+        _reads = new ReadAnnouncer(() => OtherNodes(), (address, news) => _system?.ActorSelection(PresenceRegion.HolderOn(address)).Tell(news));
         entities.Ticked += Announce;
     }
 
     /// <summary>A user with a connection here was sent a <see cref="Notice"/>.</summary>
     public event Action<string>? Noticed;
 
+    /// <inheritdoc cref="IRoomHost.MarkedRead" />
+    public event Action<ReadMark>? MarkedRead;
+
+    /// <summary>Those that are told of this node's read marks.</summary>
+    public Func<IReadOnlyList<ClientNode>> OtherNodes { get; set; } = static () => [];
+
     public EntityRegion Region { get; } = new("WithPresence()");
 
     /// <summary>The node is a member.</summary>
-    public void Start(UniqueAddress self) => _self = self;
+    public void Start(ActorSystem system)
+    {
+        _system = system;
+        _self = Cluster.Get(system).SelfUniqueAddress;
+    }
+
+    /// <summary>Tells all nodes, and so the users' connections, of marks that this node has stored.</summary>
+    public void AnnounceRead(IReadOnlyList<ReadMark> marks)
+    {
+        _reads.Announce(marks);
+        foreach (var mark in marks) MarkedRead?.Invoke(mark);
+    }
 
     /// <summary>Reaches the nodes on which a user has connections. It may get lost.</summary>
     public void Notice(string user) => Tell(new PresenceNotice(PresenceRegion.BucketOf(user), user));
@@ -61,6 +82,9 @@ internal sealed class PresenceHost : IPresenceHost
             case PresenceNotice notice:
                 Noticed?.Invoke(notice.User);
                 return true;
+            case ReadNews read:
+                foreach (var mark in read.Marks) MarkedRead?.Invoke(mark);
+                return true;
             case PresenceAnswer answer:
                 _entities.Calls.Answered(answer.Number, answer.People);
                 return true;
@@ -90,8 +114,9 @@ internal sealed class PresenceHost : IPresenceHost
 
     private void Announce(long nowMs)
     {
-        if (Region.Actor is null) return;
         var now = TimeSpan.FromMilliseconds(nowMs);
+        _reads.Tick(now);
+        if (Region.Actor is null) return;
         foreach (var held in _holdings.News(_self!, now)) Tell(held);
         foreach (var watch in _watches.Due(now)) Tell(watch);
     }

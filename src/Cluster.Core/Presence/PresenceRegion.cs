@@ -40,5 +40,8 @@ internal static class PresenceRegion
     public static string BucketOf(string user) => ((uint)MurmurHash.StringHash(user) % Buckets).ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Whom to ask on a node.</summary>
-    public static string HolderOn(Address node) => $"{node}/user/{Holder}";
+    public static string HolderOn(Address node) => HolderOn(node.ToString());
+
+    /// <inheritdoc cref="HolderOn(Address)" />
+    public static string HolderOn(string node) => $"{node}/user/{Holder}";
 }

@@ -1,4 +1,5 @@
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -34,6 +35,9 @@ internal static class PresenceWire
         WireType.Of<PresenceRequest, Wire.Request>("presence.request.v1", Wire.Request.Parser,
             r => new Wire.Request { Bucket = r.Bucket },
             r => new PresenceRequest(r.Bucket)),
+        WireType.Of<ReadNews, Wire.Reads>("presence.reads.v1", Wire.Reads.Parser,
+            n => new Wire.Reads { Marks = { n.Marks.Select(m => new Wire.Reads.Types.Mark { User = m.User, Room = m.Room, Seq = m.Seq }) } },
+            n => new ReadNews([.. n.Marks.Select(m => new ReadMark(m.User, m.Room, m.Seq))])),
     ];
 
     private static Wire.Person ToWire(PersonPresence person) =>

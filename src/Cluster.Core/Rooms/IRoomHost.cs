@@ -48,6 +48,9 @@ internal interface IRoomHost : IEntitySubscriptions
     /// <exception cref="HostException">As above; nothing takes effect.</exception>
     Task<MembershipStatus> MembershipAsync(string room, string user, bool withState = false);
 
+    /// <summary>Stores a member's read position, and tells their connections. False: the database is unavailable.</summary>
+    Task<bool> MarkReadAsync(ReadMark mark);
+
     /// <summary>Tells a user's connections that their list of rooms has changed. It may get lost.</summary>
     void Notice(string user);
 
@@ -56,6 +59,9 @@ internal interface IRoomHost : IEntitySubscriptions
 
     /// <summary>Called with a user who is connected here and whose list of rooms has changed. It may get lost.</summary>
     event Action<string>? RoomsChanged;
+
+    /// <summary>Called with the read marks that any node has stored, whether their users are connected here or not. They may get lost.</summary>
+    event Action<ReadMark>? MarkedRead;
 
     /// <summary>The rows of a user were erased: what this node remembers of them must go before the handler returns.</summary>
     event Action<string>? UserErased;

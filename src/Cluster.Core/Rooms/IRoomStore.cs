@@ -14,7 +14,10 @@ internal interface IRoomStore
     Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit);
 
     /// <summary>As <see cref="OwnRooms.OfAsync"/>, with exact counts; null: the database is unavailable.</summary>
-    Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0);
+    Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part);
+
+    /// <summary>The same for a client. The user's connections share reads, and one that asks all the time has to wait.</summary>
+    Task<IReadOnlyList<OwnRoom>?> RoomsForClientAsync(string user, ListPart part) => RoomsOfAsync(user, part);
 
     /// <summary>The messages below a position that mention a user, in those of their chat rooms that a filter allows.</summary>
     /// <exception cref="HostException">The database is unavailable.</exception>
@@ -52,7 +55,4 @@ internal interface IRoomStore
 
     /// <summary>Stores a display name; false: the database is unavailable.</summary>
     Task<bool> SetDisplayNameAsync(string user, string name);
-
-    /// <summary>Notes that a member has read a room up to an event; false: the database is unavailable.</summary>
-    Task<bool> ReadUpToAsync(string room, string user, long seq);
 }

@@ -43,7 +43,8 @@ internal sealed class OwnRooms
                     (SELECT sequence_number FROM {journal} WHERE persistence_id = m.room AND manifest = '{RoomWire.Message}'
                         ORDER BY sequence_number DESC LIMIT 1),
                     (SELECT min(sequence_number) FROM {journal} WHERE persistence_id = m.room)) END
-            WHERE m.user_name = @user AND (@withHidden OR NOT {Conversations.IsHidden(store, "m.room")}) AND NOT ({store.Sql.Among("m.room", "without")})
+            WHERE m.user_name = @user AND @room IN ('', m.room) AND (@withHidden OR NOT {Conversations.IsHidden(store, "m.room")})
+                AND NOT ({store.Sql.Among("m.room", "without")})
             ORDER BY m.since > 0 DESC, coalesce(a.created, h.created) DESC, m.room LIMIT {RoomsMax + 1} OFFSET @skip
             """;
         _joined = $"SELECT room, since FROM {members} WHERE user_name = @user AND since > 0 LIMIT {SearchedMax}";
@@ -56,7 +57,7 @@ internal sealed class OwnRooms
     /// <remarks>Hidden conversations and the invitations of blocked users are left out, unless <paramref name="withHidden"/> is set.</remarks>
     /// <returns>Memberships first, so that invitations never displace them, each by activity. One more than a page if there are more.</returns>
     /// <exception cref="DbException">The store does not answer.</exception>
-    public async Task<List<OwnRoom>> OfAsync(string user, long skip = 0, bool withHidden = false)
+    public async Task<List<OwnRoom>> OfAsync(string user, long skip = 0, bool withHidden = false, string? only = null)
     {
         var rooms = await PageAsync([]).ConfigureAwait(false);
         if (withHidden || rooms.TrueForAll(room => room.Since > 0)) return rooms;
@@ -65,7 +66,8 @@ internal sealed class OwnRooms
 
         Task<List<OwnRoom>> PageAsync(List<string> without) => _reader.ReadAsync(
             new StoreStatement(
-                _rooms, ("user", user), ("oldest", _oldest()), ("skip", skip), ("withHidden", withHidden), ("without", _store.Sql.List(without))),
+                _rooms, ("user", user), ("room", only is null ? "" : RoomJournal.IdOf(only)), ("oldest", _oldest()), ("skip", skip),
+                ("withHidden", withHidden), ("without", _store.Sql.List(without))),
             Room);
     }
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
@@ -39,8 +40,14 @@ internal sealed class RoomRows
         _unblock = $"DELETE FROM {store.Table(RoomSchema.Blocks)} WHERE user_name = @user AND blocked = @other";
         _unhide = $"DELETE FROM {store.Table(RoomSchema.Hidden)} WHERE user_name = @user AND room = @room";
         _rewrite = $"UPDATE {store.Table(JournalSchema.Journal)} SET message = @message WHERE persistence_id = @room AND sequence_number = @seq";
-        var head = $"(SELECT max(sequence_number) FROM {store.Table(JournalSchema.Journal)} WHERE persistence_id = @room)";
-        _read = $"UPDATE {members} SET read_to = CASE WHEN @seq < {head} THEN @seq ELSE {head} END WHERE user_name = @user AND room = @room AND read_to < @seq AND since > 0";
+        _read = $"""
+            UPDATE {members} SET read_to = CASE WHEN mark.seq < mark.head THEN mark.seq ELSE mark.head END
+            FROM (
+                SELECT value->>0 AS reader, value->>1 AS id, CAST(value->>2 AS BIGINT) AS seq,
+                    (SELECT max(sequence_number) FROM {store.Table(JournalSchema.Journal)} WHERE persistence_id = value->>1) AS head
+                FROM {store.Sql.JsonElements("marks")} LIMIT @count) mark
+            WHERE user_name = mark.reader AND room = mark.id AND read_to < mark.seq AND read_to < mark.head AND since > 0
+            """;
     }
 
     /// <summary>For an event that is about to be written; most need none.</summary>
@@ -60,7 +67,7 @@ internal sealed class RoomRows
                 statements.Add(new StoreStatement(isOff ? _unblock : _block, ("user", user), ("other", RoomKey.OtherOf(room, user))));
                 break;
             case ErasedEvent { UpTo: > 0 } erased:
-                statements.Add(Read(room, erased.User, erased.UpTo));
+                statements.Add(Read([new ReadMark(erased.User, room, erased.UpTo)]));
                 break;
             case ErasedEvent erased:
                 statements.Add(new StoreStatement(_unhide, ("user", erased.User), ("room", id)));
@@ -89,8 +96,14 @@ internal sealed class RoomRows
     public StoreStatement Rewrite(string room, long seq, StoredEvent message) =>
         new(_rewrite, ("message", RoomWire.Stored(message).Bytes), ("room", RoomJournal.IdOf(room)), ("seq", seq));
 
-    /// <summary>Somebody has read up to an event.</summary>
-    public StoreStatement Read(string room, string user, long seq) => new(_read, ("seq", seq), ("user", user), ("room", RoomJournal.IdOf(room)));
+    /// <summary>Advances read positions. No two marks may have the same user and room.</summary>
+    /// <remarks>The order keeps two nodes from deadlocking, and the count tells PostgreSQL's planner how few rows there are.</remarks>
+    public StoreStatement Read(IReadOnlyCollection<ReadMark> marks)
+    {
+        var rows = marks.OrderBy(mark => mark.User, StringComparer.Ordinal).ThenBy(mark => mark.Room, StringComparer.Ordinal)
+            .Select(mark => new JsonArray(mark.User, RoomJournal.IdOf(mark.Room), mark.Seq));
+        return new(_read, ("marks", new JsonArray([.. rows]).ToJsonString()), ("count", marks.Count));
+    }
 
     private StoreStatement Data(string id, string type, string data) => new(_data, ("room", id), ("type", type), ("data", data));
 }

@@ -2,15 +2,33 @@ using System.Data.Common;
 using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
+using Google.Protobuf;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Looks at unread messages, to leave out the user's own and deleted ones. Thread-safe.</summary>
-/// <remarks>It reads the newest events of the most active rooms only. Beyond those, every message counts as unread.</remarks>
+/// <summary>Takes the user's own and deleted messages out of the counts that the rooms' message counters give. Thread-safe.</summary>
+/// <remarks>
+/// The database finds them by their bytes, so other messages are neither sent nor parsed. It searches the newest events of the most
+/// active rooms only. Beyond those, every message counts as unread.
+/// </remarks>
 internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<long> oldest)
 {
     private const int EventsPerRoomMin = 200;
     private const int EventsMax = 5_000;
+
+    private static readonly byte[] s_deleted = new Wire.RoomEvent { Deleted = true }.ToByteArray();
+
+    // Other fields may have the same bytes, so what is found is parsed.
+    private readonly string _candidates = $"""
+        SELECT k.id, j.message FROM {store.Sql.KeyRows} k
+        {store.Sql.LookUp(
+            store.Table(JournalSchema.Journal), "j", "j.persistence_id = k.id AND j.sequence_number > k.number1 AND j.sequence_number <= k.number2")}
+        WHERE j.manifest = '{RoomWire.Message}' AND j.created >= @oldest
+            AND ({store.Sql.HasBytes("j.message", "author")} OR {store.Sql.HasBytes("j.message", "deleted")})
+        """;
+
+    /// <summary>Whether a message after a user's read position counts as unread.</summary>
+    public static bool Counts(SaidEvent message, string user) => !message.IsDeleted && message.User != user;
 
     /// <summary>How many of its newest events each of the first rooms gets. Long rooms share what short ones leave.</summary>
     /// <param name="lengths">The events in question of each room, the most active room first.</param>
@@ -28,28 +46,15 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
     {
         var unread = rooms.FindAll(room => room.Unread > 0);
         var window = WindowOf(unread.ConvertAll(room => room.Head - room.Read));
-        var read = unread.Zip(window, (room, events) => room with { Read = room.Head - events }).ToList();
-        if (read.Count == 0) return rooms;
+        var spans = unread.Zip(window, (room, events) => new QueryKey(RoomJournal.IdOf(room.Room), room.Head - events, room.Head)).ToList();
+        if (spans.Count == 0) return rooms;
 
-        var ignored = (await MessagesAsync(read).ConfigureAwait(false))
-            .Where(message => message.IsDeleted || message.User == user)
-            .CountBy(message => RoomJournal.RoomOf(message.Id))
-            .ToDictionary();
+        var author = new Wire.RoomEvent { User = user }.ToByteArray();
+        var candidates = await reader.ReadAsync(
+            new StoreStatement(_candidates, [.. store.Sql.Keys(spans), ("oldest", oldest()), ("author", author), ("deleted", s_deleted)]),
+            row => (Id: row.GetString(0), Said: (SaidEvent)RoomWire.ReadEvent(RoomWire.Message, row.GetFieldValue<byte[]>(1)).Event))
+            .ConfigureAwait(false);
+        var ignored = candidates.Where(found => !Counts(found.Said, user)).CountBy(found => RoomJournal.RoomOf(found.Id)).ToDictionary();
         return rooms.ConvertAll(room => room with { Unread = Math.Max(0, room.Unread - ignored.GetValueOrDefault(room.Room)) });
     }
-
-    private Task<List<(string Id, string User, bool IsDeleted)>> MessagesAsync(List<OwnRoom> rooms) => reader.ReadAsync(
-        new StoreStatement(
-            $"""
-            WITH wanted(id, after_seq, head) AS (VALUES {string.Join(", ", rooms.Select((room, i) => $"(@room{i}, {room.Read}, {room.Head})"))})
-            SELECT id, message FROM wanted CROSS JOIN {store.Table(JournalSchema.Journal)}
-            WHERE persistence_id = id AND sequence_number > after_seq AND sequence_number <= head
-                AND manifest = '{RoomWire.Message}' AND created >= @oldest
-            """,
-            [.. rooms.Select((room, i) => ($"room{i}", (object)RoomJournal.IdOf(room.Room))), ("oldest", oldest())]),
-        row =>
-        {
-            var said = (SaidEvent)RoomWire.ReadEvent(RoomWire.Message, row.GetFieldValue<byte[]>(1)).Event;
-            return (row.GetString(0), said.User, said.IsDeleted);
-        });
 }

@@ -73,7 +73,7 @@ internal static class CoreFeatures
 
         roomJournal.IsAway = () => state.Membership?.StoreFault is not null || diagnostics.IsUnfenced;
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
-        state.Capabilities.UnionWith([ConferenceWire.Guests, EntityBatch.Capability, FeedFeature.Capability]);
+        state.Capabilities.UnionWith([ConferenceWire.Guests, EntityBatch.Capability, FeedFeature.Capability, ReadNews.Capability]);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
             .WithCustomSerializer(
                 "actorcluster", [typeof(IWire)],

@@ -14,7 +14,11 @@ internal abstract record ClientFrame
     public const int DepthMax = CustomData.DepthMax + 1;
 
     /// <summary>The first frame.</summary>
-    public sealed record Hello(long Version, string? Token, ImmutableArray<ResumedRoom> Rooms) : ClientFrame;
+    public sealed record Hello(long Version, string? Token, ImmutableArray<ResumedRoom> Rooms) : ClientFrame
+    {
+        /// <summary>The client understands the frame <c>read</c>.</summary>
+        public bool WantsReads { get; init; }
+    }
 
     /// <summary>A command. Fields that it does not have are null, or -1 for numbers but <c>Prev</c>, which is 0.</summary>
     public sealed record Command(long Id, string Name, string? Room, string? Text, long Prev, long After, long Limit, ImmutableArray<string> Users) : ClientFrame
@@ -112,7 +116,10 @@ internal abstract record ClientFrame
                 rooms.Add(new ResumedRoom(room, after, newest, NumberOf(entry, "at", 0) is > 0 and var at ? at : 0));
             }
         }
-        return new Hello(NumberOf(root, "v", -1) ?? -1, token.ValueKind == JsonValueKind.String ? token.GetString() : null, rooms.ToImmutable());
+        return new Hello(NumberOf(root, "v", -1) ?? -1, token.ValueKind == JsonValueKind.String ? token.GetString() : null, rooms.ToImmutable())
+        {
+            WantsReads = root.TryGetProperty("reads", out var reads) && reads.ValueKind == JsonValueKind.True,
+        };
     }
 
     private static ClientFrame ParseCommand(JsonElement root)

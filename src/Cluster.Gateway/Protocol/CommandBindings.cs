@@ -37,6 +37,7 @@ internal static class CommandBindings
             To.ChatRoom, (room, _) => new RoomInfoRequest(room!), (json, room, _) => RoomFrames.WriteInfo(json, room ?? new RoomInfo(""))),
         ["read"] = new QueryBinding<Nothing>(To.Room, (room, f) => new ReadUpToRequest(room!, f.Fields.Seq), lacks: Seq),
         ["typing"] = new(To.ChatRoom),
+        ["focus"] = new(To.RoomOrNobody),
         ["history"] = new(To.Room, HistoryRange),
         ["search"] = new QueryBinding<MessagePage>(
             To.RoomOrNobody, (room, f) => new SearchRequest(room, QueryOf(f), f.Limit, f.Fields.Before), RoomFrames.WritePage)
@@ -53,7 +54,8 @@ internal static class CommandBindings
             (json, members, _) => RoomFrames.WriteMembers(json, members)),
         ["attach"] = new(To.ChatRoom, f => f.Fields.Bytes < 0 ? "bytes, the length of the file" : null),
         ["file"] = new(To.ChatRoom, f => RoomFile.IsId(f.Fields.File) ? null : "the id of one, as the message that carries it has it"),
-        ["rooms"] = new QueryBinding<OwnRoomsPage>(To.Nobody, (_, f) => new OwnRoomsRequest(Math.Max(0, f.After)), WriteOwn),
+        ["rooms"] = new QueryBinding<OwnRoomsPage>(To.Nobody, (_, f) => new OwnRoomsRequest(Math.Max(0, f.After)), WriteOwn)
+        { IsPage = true },
         ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(
             To.Nobody, (_, f) => new PresenceQuery(f.Users) { Unknown = f.Unknown.Length }, WriteOnline),
         ["users"] = new QueryBinding<IReadOnlyList<UserProfile>>(

@@ -37,6 +37,7 @@ internal sealed class FieldCheck
         ["info"] = [],
         ["read"] = ["seq"],
         ["typing"] = [],
+        ["focus"] = [],
         ["history"] = ["after", "before", "limit"],
         ["search"] = ["before", "limit", "text", "reply", .. s_filters],
         ["mentions"] = ["before", "limit"],

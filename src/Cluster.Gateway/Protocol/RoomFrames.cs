@@ -48,6 +48,13 @@ internal static class RoomFrames
         w.WriteEndArray();
     }
 
+    public static void WriteCounts(Utf8JsonWriter w, OwnRoom room)
+    {
+        w.WriteNumber("read", room.Read);
+        w.WriteNumber("unread", room.Unread);
+        if (room.Mentions > 0) w.WriteNumber("mentions", room.Mentions);
+    }
+
     public static void WriteListed(Utf8JsonWriter w, IReadOnlyList<RoomInfo> rooms)
     {
         w.WriteStartArray("listed");
@@ -97,9 +104,7 @@ internal static class RoomFrames
         {
             w.WriteString("role", EnumNames.Of(room.Role));
             w.WriteNumber("since", room.Since);
-            w.WriteNumber("read", room.Read);
-            w.WriteNumber("unread", room.Unread);
-            if (room.Mentions > 0) w.WriteNumber("mentions", room.Mentions);
+            WriteCounts(w, room);
         }
         w.WriteNumber("head", room.Head);
         w.WriteNumber("at", room.At.ToUnixTimeMilliseconds());

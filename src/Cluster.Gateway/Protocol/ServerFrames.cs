@@ -93,6 +93,15 @@ internal static class ServerFrames
     /// <summary>The list of the user's rooms has changed.</summary>
     public static byte[] Rooms() => Write(w => w.WriteString("op", "rooms"));
 
+    /// <summary>The user's read position in a room has moved.</summary>
+    public static byte[] Read(OwnRoom entry, string user) => Write(w =>
+    {
+        w.WriteString("op", "read");
+        WriteAddress(w, RoomFrames.AddressFor(user, entry.Room));
+        RoomFrames.WriteCounts(w, entry);
+        w.WriteNumber("head", entry.Head);
+    });
+
     public static byte[] Ok(long id, Action<Utf8JsonWriter> fields) => Write(w =>
     {
         w.WriteString("op", "ok");

@@ -43,6 +43,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         meters?.Show("client.limit", "connection", "How many clients this node takes.", () => node.ConnectionsMax);
         meters?.Connections = () => _connections;
         host.RoomsChanged += TellOfRooms;
+        host.MarkedRead += TellOfRead;
         (_host, _node, _log, _time) = (host, node, log, time ?? TimeProvider.System);
         if (files is not null) Files = new FileDesk(host, files, () => node.Secrets, _time);
         _rooms = new RoomRelays(host, log.RoomsUnreadable);
@@ -81,6 +82,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public DisplayNameWriter DisplayNames { get; }
 
     public OpenStreams Streams { get; } = new();
+
+    public ResumeGate Resumes { get; } = new(TimeProvider.System);
 
     public IChatHost Host => _host;
 
@@ -227,6 +230,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public void Dispose()
     {
         _host.RoomsChanged -= TellOfRooms;
+        _host.MarkedRead -= TellOfRead;
         _host.WentBack -= ReadAgain;
         _clock.Dispose();
         Files?.Dispose();
@@ -274,7 +278,12 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     private void TellOfRooms(string user)
     {
-        foreach (var session in _byUser.Of(user)) session.Notifications.RoomsChanged();
+        foreach (var session in _byUser.Of(user)) session.RoomList.Changed();
+    }
+
+    private void TellOfRead(ReadMark mark)
+    {
+        foreach (var session in _byUser.Of(mark.User)) session.RoomList.Read(mark);
     }
 
     /// <summary>Refuses a connection in a way that a browser can read.</summary>

@@ -36,6 +36,7 @@ internal sealed class GatewaySession
         SignIn = new SessionSignIn(this, credentials);
         Subscriptions = new SessionSubscriptions(this);
         Notifications = new SessionNotifications(this);
+        RoomList = new SessionRoomList(this);
         Commands = new SessionCommands(this);
     }
 
@@ -67,6 +68,8 @@ internal sealed class GatewaySession
     public SessionSubscriptions Subscriptions { get; }
 
     public SessionNotifications Notifications { get; }
+
+    public SessionRoomList RoomList { get; }
 
     public SessionCommands Commands { get; }
 
@@ -108,8 +111,10 @@ internal sealed class GatewaySession
         try
         {
             var reader = new SessionReader(this, _socket);
-            if (await reader.ReadHelloAsync().ConfigureAwait(false) is not { } hello || !SignIn.TryWelcome(hello)) return;
-            foreach (var room in hello.Rooms) Subscriptions.Resumes.Begin(room);
+            if (await reader.ReadHelloAsync().ConfigureAwait(false) is not { } hello) return;
+            RoomList.WantsReads = hello.WantsReads;
+            if (!SignIn.TryWelcome(hello)) return;
+            Subscriptions.Resumes.Begin(hello.Rooms);
             var hasPresence = Caller.Guest is null;
             if (hasPresence) Gateway.Host.Presence.Connected(User);
             try
@@ -159,6 +164,7 @@ internal sealed class GatewaySession
         Subscriptions.LookAtHeld();
         if (Writer.IsClosing) return;
         SignIn.Tick(now, spreadMs);
+        RoomList.Tick(now);
         if (!Writer.IsTooSlow(now)) return;
         Log.TooSlow(User);
         Dismiss("TooSlow", "The connection takes data too slowly; connect again.");

@@ -38,13 +38,16 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
     }
 
     /// <summary>Nothing keeps its items back or ends them. Each change of that wakes the writer, which so needs no lock.</summary>
-    public bool IsPlain => Relay is not null && !HasEnded && !HasLeft && HeldSince is null && Turns.Count == 0;
+    public bool IsPlain => Relay is not null && !HasEnded && !HasLeft && !WaitsForTime;
+
+    public bool WaitsForTime => HeldSince is not null || Turns.Count > 0;
 
     public override void RoomChanged(RoomRelay relay) => _writer.LookAt(this, relay);
 
     public override void Typing(string user)
     {
-        if (user != User && session.Subscriptions.RelayOfMember(this) is not null) _writer.Send(ServerFrames.Typing(Room, user));
+        if (!session.Notifications.ShowsTypingIn(Key) || user == User) return;
+        if (session.Subscriptions.RelayOfMember(this) is not null) _writer.Send(ServerFrames.Typing(Room, user));
     }
 
     protected override void Wake() => _writer.MarkDirty(this);

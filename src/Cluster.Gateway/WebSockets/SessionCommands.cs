@@ -43,6 +43,7 @@ internal sealed class SessionCommands(GatewaySession session)
             return;
         }
 
+        if (command.Room is { } room) session.Subscriptions.Resumes.Hurry(room);
         Interlocked.Increment(ref _unanswered);
         _ = binding is RoomBinding change
             ? ChangeAsync(command, key!, change.CommandOf(session.User, command))
@@ -101,7 +102,7 @@ internal sealed class SessionCommands(GatewaySession session)
             ? new MembershipChange(session, command, key, isLeave: what is LeaveCommand)
             : null;
         var notifies = RoomRequest.ChangesOwnList(what, reply: null);
-        if (notifies) session.Notifications.ExpectOwnChange();
+        if (notifies) session.RoomList.ExpectOwnChange();
         RoomReply? reply = null;
         byte[] answer;
         try
@@ -125,7 +126,7 @@ internal sealed class SessionCommands(GatewaySession session)
             answer = ErrorOf(command, cause);
         }
 
-        if (notifies && (reply is null || !RoomRequest.ChangesOwnList(what, reply))) session.Notifications.CancelOwnChange();
+        if (notifies && (reply is null || !RoomRequest.ChangesOwnList(what, reply))) session.RoomList.CancelOwnChange();
         Interlocked.Decrement(ref _unanswered);
         if (stay is null) session.Writer.Send(answer);
         else stay.Settle(answer);

@@ -3,30 +3,25 @@ using ActorCluster.Presence;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>A connection's part in what is not stored: typing, presence, and changes of the user's list of rooms. Thread-safe.</summary>
+/// <summary>A connection's part in what is not stored: typing and presence. Thread-safe.</summary>
 internal sealed class SessionNotifications(GatewaySession session) : IPresenceListener
 {
     /// <summary>A room's subscribers are not told more often that the same user types.</summary>
     private static readonly TimeSpan s_typingEvery = TimeSpan.FromSeconds(2);
 
-    private readonly OwnNotices _ownNotices = new();
-
     /// <summary>Under the session's lock.</summary>
     private Dictionary<string, TimeSpan>? _typedAt;
 
-    /// <summary>The list of the user's rooms has changed.</summary>
-    public void RoomsChanged()
-    {
-        if (session.SignIn.IsWelcomed && !_ownNotices.TryTake(session.Now)) session.Writer.Send(ServerFrames.Rooms());
-    }
+    /// <summary>The key of the one room whose typing the client shows; empty for none, and null for all.</summary>
+    private volatile string? _focus;
 
-    /// <summary>A command of this connection is about to change that list, of which the client need not be told.</summary>
-    public void ExpectOwnChange() => _ownNotices.Expect(session.Now);
+    public bool ShowsTypingIn(string key) => _focus is not { } focus || focus == key;
 
-    /// <summary>The command has not changed the list after all.</summary>
-    public void CancelOwnChange()
+    /// <summary>It only keeps frames back, so nobody's permission is needed.</summary>
+    public Task<byte[]> FocusAsync(ClientFrame.Command command, string? key)
     {
-        if (_ownNotices.Cancel(session.Now)) session.Writer.Send(ServerFrames.Rooms());
+        _focus = key ?? "";
+        return Task.FromResult(ServerFrames.Ok(command.Id));
     }
 
     /// <summary>A <c>typing</c> that comes too soon is dropped, but gets the same answer as one that is passed on.</summary>

@@ -20,6 +20,7 @@ internal static class SessionQueries
             "attach" => SendAsync(session, AttachAsync(session, command, key!)),
             "file" => SendAsync(session, FileAsync(session, command, key!)),
             "typing" => SendAsync(session, session.Notifications.TypeAsync(command, key!)),
+            "focus" => SendAsync(session, session.Notifications.FocusAsync(command, key)),
             "watch" => session.Notifications.WatchAsync(command),
             "ping" => SendAsync(session, Task.FromResult(ServerFrames.Ok(command.Id))),
             _ => throw new UnreachableException($"{command.Name} has no handler."),
@@ -31,7 +32,7 @@ internal static class SessionQueries
 
     private static Task<byte[]> QueryAsync(GatewaySession session, ClientFrame.Command command, QueryBinding query, Request request)
     {
-        if (request is ReadUpToRequest) session.Notifications.ExpectOwnChange();
+        if (request is ReadUpToRequest read) request = read with { Origin = session };
         return query.AnswerAsync(request, new QueryContext(session.Gateway.Dispatcher, session.Caller, command));
     }
 

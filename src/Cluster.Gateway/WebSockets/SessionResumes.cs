@@ -1,5 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Conferences;
 using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
@@ -16,14 +17,28 @@ internal sealed class SessionResumes(GatewaySession session)
     private readonly Lock _lock = session.Lock;
     private readonly Dictionary<string, ResumedRoom> _rooms = new(StringComparer.Ordinal);
 
-    public void Begin(ResumedRoom resumed)
+    /// <summary>The rooms that wait at the node's <see cref="ResumeGate"/>; null for none. Changed under the lock.</summary>
+    private volatile HashSet<string>? _waiting;
+
+    /// <summary>A conference does not wait, because it drops a user who stays away.</summary>
+    public void Begin(IReadOnlyList<ResumedRoom> hello)
     {
+        List<string> rooms;
         lock (_lock)
         {
-            if (!_rooms.TryAdd(resumed.Room, resumed)) return; // The hello names it twice.
+            rooms = [.. hello.Where(resumed => _rooms.TryAdd(resumed.Room, resumed)).Select(resumed => resumed.Room)];
+            if (rooms.Count == 0) return;
+            _waiting = new(rooms, StringComparer.Ordinal);
         }
 
-        _ = ResumeAsync(resumed);
+        foreach (var conference in rooms.Where(ConferenceKey.Is)) Hurry(conference);
+        _ = session.Gateway.Resumes.StartAsync(rooms.Select<string, Func<Task>>(room => () => StartAsync(room)), session.Closed);
+    }
+
+    /// <summary>The client shows or uses this room, so it is resumed before those that wait.</summary>
+    public void Hurry(string room)
+    {
+        if (_waiting is not null) _ = StartAsync(room);
     }
 
     public bool Has(string room)
@@ -83,6 +98,20 @@ internal sealed class SessionResumes(GatewaySession session)
 
             await Task.Delay(pause, session.Closed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+    }
+
+    /// <summary>Does nothing the second time.</summary>
+    private Task StartAsync(string room)
+    {
+        ResumedRoom resumed;
+        lock (_lock)
+        {
+            if (_waiting is not { } waiting || !waiting.Remove(room)) return Task.CompletedTask;
+            if (waiting.Count == 0) _waiting = null;
+            if (!_rooms.TryGetValue(room, out resumed)) return Task.CompletedTask;
+        }
+
+        return ResumeAsync(resumed);
     }
 
     private async Task<Rejection?> TryOpenAsync(ResumedRoom resumed)

@@ -17,6 +17,9 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     private readonly SessionWriter _writer = session.Writer;
     private readonly Dictionary<string, RoomCursor> _rooms = new(StringComparer.Ordinal);
 
+    /// <summary>Set each time the writer has left a stream that waits for time, so that most ticks need not look at any.</summary>
+    private volatile bool _mayWaitForTime;
+
     public StayOrder Stays { get; } = new(session.Lock);
 
     public SessionResumes Resumes { get; } = new(session);
@@ -187,6 +190,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         bool hasEnded;
         lock (_lock)
         {
+            if (cursor.WaitsForTime) _mayWaitForTime = true;
             if (cursor.HasEnded || cursor.Turns.Count == 0) return;
             while (cursor.Turns.TryPeek(out var turn))
             {
@@ -215,11 +219,13 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     /// <summary>Looks again at streams that wait for time: a run of joins that may still grow, a leave that is not shown yet.</summary>
     public void LookAtHeld()
     {
+        if (!_mayWaitForTime) return;
         lock (_lock)
         {
+            _mayWaitForTime = false;
             foreach (var (_, cursor) in _rooms)
             {
-                if (cursor.HeldSince is not null || cursor.Turns.Count > 0) _writer.MarkDirty(cursor);
+                if (cursor.WaitsForTime) _writer.MarkDirty(cursor);
             }
         }
     }

@@ -6,7 +6,7 @@ namespace ActorCluster.Tests.Persistence;
 public sealed class ReleasedWireTests
 {
     /// <summary>Their bytes are held by the tests of their features until a release records them.</summary>
-    private static readonly string[] s_addedSince = ["room.erased.v1"];
+    private static readonly string[] s_addedSince = ["room.erased.v1", "presence.reads.v1"];
 
     private static readonly string[] s_releases = ["54aa57a", "e811d33"];
 

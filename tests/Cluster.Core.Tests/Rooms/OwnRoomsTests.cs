@@ -216,6 +216,34 @@ public abstract class OwnRoomsTests : IDisposable
 
         Assert.Equal([(3, 2)], (await rooms.RoomsOfAsync("u17")).Select(room => (room.Unread, room.Mentions)));
         Assert.Equal([(1, 0)], (await rooms.RoomsOfAsync("vic")).Select(room => (room.Unread, room.Mentions)));
+
+        // These have the bytes by which the database finds an own and a deleted message.
+        foreach (var text in (string[])["\n\u0003u17", "\u00a0\u0001"]) await rooms.SayAsync("raku", "vic", text);
+        Assert.Equal(5, Assert.Single(await rooms.RoomsOfAsync("u17")).Unread);
+    }
+
+    [Fact]
+    public async Task Marks_in_one_statement_move_forward_only_and_stop_at_the_newest_event()
+    {
+        await using var node = await RoomNode.StartAsync(_store.Address);
+        var rooms = node.Client;
+        var direct = RoomName.Direct("山田 \"Y\"", "ann");
+        foreach (var user in (string[])["ann", "bob", "eve"]) await rooms.JoinAsync("raku", user);
+        await rooms.DoAsync("raku", "ann", RoomAct.Invite, "kim");
+        foreach (var room in (string[])["raku", "raku", direct, direct]) await rooms.SayAsync(room, "ann", "text");
+        await rooms.ReadUpToAsync("raku", "eve", 6);
+        var members = _store.Address.Table("ac_member");
+        _store.Execute($"INSERT INTO {members} VALUES('ann', 'room/without events', 1, 1, 1)");
+
+        Assert.True(await ((RoomStore)node.Host.Store).WriteAsync(
+        [
+            new("ann", "raku", 5), new("bob", "raku", long.MaxValue), new("eve", "raku", 4), new("kim", "raku", 6), new("lee", "raku", 6),
+            new("山田 \"Y\"", direct, 2), new("ann", "without events", 9),
+        ]));
+
+        foreach (var (user, room, read) in ((string, string, long)[])[("ann", "raku", 5), ("bob", "raku", 6), ("eve", "raku", 6), ("山田 \"Y\"", direct, 2)])
+            Assert.Equal(read, Assert.Single((await node.Host.Store.RoomsOfAsync(user, new ListPart(Room: room)))!).Read);
+        Assert.Equal(4L, _store.Execute($"SELECT read_to FROM {members} WHERE user_name = 'kim'")); // It names the invitation's event.
     }
 
     [Fact]

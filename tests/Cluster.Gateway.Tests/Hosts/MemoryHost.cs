@@ -85,7 +85,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public IMessageSearch Search => this;
 
-    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, long skip = 0) =>
+    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part) =>
         Task.FromResult(cluster.IsStoreAway ? null : cluster.Lists.Of(user, room => cluster.Room(room).Journal));
 
     public Task<MessagePage> InRoomsOfAsync(string user, MessageQuery query, long before, int limit, RoomFilter? allowed) => Task.FromResult(new MessagePage(
@@ -119,9 +119,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public Task<bool> SetDisplayNameAsync(string user, string name) => throw new NotSupportedException("Tested on a real node.");
 
-    public Task<bool> ReadUpToAsync(string room, string user, long seq)
+    public Task<bool> MarkReadAsync(ReadMark mark)
     {
-        if (!cluster.IsStoreAway) cluster.Lists.Read(user, room, seq);
+        if (!cluster.IsStoreAway) cluster.Lists.Read(mark);
         return Task.FromResult(!cluster.IsStoreAway);
     }
 
@@ -131,6 +131,12 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
     {
         add => cluster.Lists.Changed += value;
         remove => cluster.Lists.Changed -= value;
+    }
+
+    public event Action<ReadMark>? MarkedRead
+    {
+        add => cluster.Lists.MarkedRead += value;
+        remove => cluster.Lists.MarkedRead -= value;
     }
 
     public event Action<string>? UserErased;

@@ -12,6 +12,8 @@ internal sealed class MemoryLists
     /// <summary>Told of users whose list somebody else has changed.</summary>
     public event Action<string>? Changed;
 
+    public event Action<ReadMark>? MarkedRead;
+
     public void Notice(string user) => Changed?.Invoke(user);
 
     public void Note(string room, MemberChange change, string by)
@@ -40,8 +42,10 @@ internal sealed class MemoryLists
     public IReadOnlyList<RoomMember> In(string room, string behind, int limit) =>
         [.. _entries.Where(e => e.Key.Room == room && e.Value.Since > 0 && string.CompareOrdinal(e.Key.User, behind) > 0).OrderBy(e => e.Key.User, StringComparer.Ordinal).Take(limit).Select(e => new RoomMember(e.Key.User, e.Value.Since, e.Value.Role))];
 
-    public void Read(string user, string room, long seq)
+    public void Read(ReadMark mark)
     {
+        var (user, room, seq) = mark;
         if (_entries.TryGetValue((user, room), out var known)) _entries[(user, room)] = known with { Read = Math.Max(known.Read, seq) };
+        MarkedRead?.Invoke(mark);
     }
 }

@@ -10,9 +10,17 @@ internal sealed record OwnRoomsPage(IReadOnlyList<OwnRoom> Rooms, long Next);
 /// <summary>A page of the rooms and conferences that the caller is a member of or invited to. Memberships fill the pages first.</summary>
 internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Room: null)
 {
+    /// <summary>The key of the one room that is wanted; null for all.</summary>
+    public string? Only { get; init; }
+
     public override async Task<Result<OwnRoomsPage>> HandleAsync(RequestContext context)
     {
-        if (await context.Host.Store.RoomsOfAsync(context.Caller.User, Skip).ConfigureAwait(false) is not { } rooms) return Rejections.DatabaseUnavailable();
+        var store = context.Host.Store;
+        var part = new ListPart(Skip, Only);
+        var reading = context.Caller.IsTrusted
+            ? store.RoomsOfAsync(context.Caller.User, part)
+            : store.RoomsForClientAsync(context.Caller.User, part);
+        if (await reading.ConfigureAwait(false) is not { } rooms) return Rejections.DatabaseUnavailable();
         var page = rooms.Take(OwnRooms.RoomsMax).OrderByDescending(room => room.At).ToList();
         var next = rooms.Count > page.Count ? Skip + page.Count : 0;
         var listed = await context.AllowedAsync(RoomEffects.List, page.Select(room => room.Room)).ConfigureAwait(false);

@@ -10,7 +10,8 @@ namespace ActorCluster.Gateway.Tests.Access.Model;
 internal sealed class Coverage
 {
     /// <summary>The model has none of the application's entities. <see cref="ClientEntityTests"/> checks who may use them.</summary>
-    private static readonly string[] s_coveredElsewhere = ["entityCommand", "entityState", "follow", "unfollow"];
+    /// <remarks><c>focus</c> only keeps frames back, which <see cref="RoomListTests"/> checks.</remarks>
+    private static readonly string[] s_coveredElsewhere = ["entityCommand", "entityState", "follow", "unfollow", "focus"];
 
     private readonly ConcurrentDictionary<string, bool> _used = [];
 

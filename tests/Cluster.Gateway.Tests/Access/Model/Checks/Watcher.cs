@@ -9,18 +9,18 @@ internal sealed class Watcher(SocketTransport socket, World world, Findings find
     public SocketTransport Socket => socket;
 
     /// <summary>Repeats what causes a notification until one comes: the node then knows where to reach the user.</summary>
-    public async Task BeginAsync(Func<Task> cause)
+    public async Task BeginAsync(Action cause)
     {
         using var limit = new CancellationTokenSource(ModelRun.Patience);
         while (!limit.IsCancellationRequested)
         {
-            await cause();
+            cause();
             if (await socket.ListChanges.NextAsync(TimeSpan.FromMilliseconds(100)) is null) continue;
             world.Profiles[socket.User].IsOnline = true;
             return;
         }
 
-        findings.Diverge(Violation.Missed, "rooms notification", "after read");
+        findings.Diverge(Violation.Missed, "rooms notification", "after a notice");
     }
 
     public void BeforeCall()

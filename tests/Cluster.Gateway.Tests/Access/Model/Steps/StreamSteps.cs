@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
@@ -71,7 +71,7 @@ internal sealed class StreamSteps(Scene scene) : Steps(scene)
         var watcher = Scene.Watcher = new Watcher(await Scene.OpenAsync(client), World, Scene.Findings);
         var users = ApplicationTransport.ArrayOf(Accounts);
         await Scene.CallAsync(new Call(client.Name, "watch") { Fields = new JsonObject { ["users"] = users } }, watcher.Socket);
-        await watcher.BeginAsync(() => Scene.Node.Get<IChatRooms>().ReadUpToAsync($"none{Dice.Tag}", client.Name, 1));
+        await watcher.BeginAsync(() => Scene.Node.Get<IChatHost>().Notice(client.Name));
     }
 
     private Stay? ReadableStay(RoomModel room, Client client) =>
