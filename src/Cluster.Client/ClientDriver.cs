@@ -278,6 +278,9 @@ internal sealed class ClientDriver : IAsyncDisposable
                 case ClientEffect.People(var people):
                     _client.Raise(people);
                     break;
+                case ClientEffect.ReadElsewhere(var position):
+                    _client.Raise(position);
+                    break;
                 case ClientEffect.RoomsChanged:
                     _client.RaiseRoomsChanged();
                     break;

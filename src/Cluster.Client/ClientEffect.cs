@@ -22,6 +22,8 @@ internal abstract record ClientEffect
 
     public sealed record RoomsChanged : ClientEffect;
 
+    public sealed record ReadElsewhere(ReadPosition Position) : ClientEffect;
+
     public sealed record People(IReadOnlyList<PersonStatus> Who) : ClientEffect;
 
     public sealed record EndRoom(RoomEnded Room) : ClientEffect;

@@ -14,11 +14,12 @@ internal static class ClientFrames
     public const int HeadBytesMax = 80;
 
     /// <summary>Asks for at most <paramref name="newestMax"/> items of each room, but not of conferences: one is what all its items made it.</summary>
-    public static byte[] Hello(string? token, IEnumerable<FollowedRoom> rooms, int? newestMax) => Write(json =>
+    public static byte[] Hello(string? token, IEnumerable<FollowedRoom> rooms, int? newestMax, bool wantsReads) => Write(json =>
     {
         json.WriteString("op"u8, "hello"u8);
         json.WriteNumber("v"u8, 1);
         if (token is not null) json.WriteString("token"u8, token);
+        if (wantsReads) json.WriteBoolean("reads"u8, true);
         json.WriteStartArray("rooms"u8);
         foreach (var room in rooms)
         {
@@ -165,6 +166,7 @@ internal static class ClientFrames
         CommandKind.Schedule => "schedule"u8,
         CommandKind.Read => "read"u8,
         CommandKind.Typing => "typing"u8,
+        CommandKind.Focus => "focus"u8,
         CommandKind.History or CommandKind.Fill => "history"u8,
         CommandKind.Search => "search"u8,
         CommandKind.Mentions => "mentions"u8,

@@ -26,6 +26,7 @@ internal sealed class ClientSession
     private readonly ServerFrame _frame = new();
     private readonly int _connectRoundsMax;
     private readonly int? _newestMax;
+    private readonly bool _wantsReads;
     private Phase _phase;
     private string? _token;
     private string _fatalCode = "";
@@ -42,6 +43,7 @@ internal sealed class ClientSession
         _rooms = new RoomStreams(_commands, options.HeldItemsMax);
         Entities = new EntityStreams(_commands);
         (_connectRoundsMax, _newestMax) = (options.ConnectRoundsMax, options.NewestMax);
+        _wantsReads = options.Reads;
     }
 
     public EntityStreams Entities { get; }
@@ -86,7 +88,7 @@ internal sealed class ClientSession
     public void Opened(List<ClientEffect> effects)
     {
         _phase = Phase.AwaitingWelcome;
-        effects.Add(new ClientEffect.Send(ClientFrames.Hello(_token, _rooms.Followed, _newestMax)));
+        effects.Add(new ClientEffect.Send(ClientFrames.Hello(_token, _rooms.Followed, _newestMax, _wantsReads)));
     }
 
     /// <summary>The connection, or the attempt to make one, is over.</summary>
@@ -182,6 +184,7 @@ internal sealed class ClientSession
             case "unfollowed": Entities.Ended(_frame, effects); break;
             case "typing": effects.Add(new ClientEffect.Typing(new RoomTyping(_frame.Room, _frame.User))); break;
             case "rooms": effects.Add(new ClientEffect.RoomsChanged()); break;
+            case "read": effects.Add(new ClientEffect.ReadElsewhere(_frame.ToReadPosition())); break;
             case "presence": effects.Add(new ClientEffect.People(_frame.TakeStatuses())); break;
             case "spread": TakeSpread(); break;
         }

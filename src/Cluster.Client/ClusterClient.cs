@@ -60,6 +60,9 @@ public sealed partial class ClusterClient : IAsyncDisposable
     /// <summary>Raised when the result of <see cref="RoomsAsync"/> has changed. Always ask again after a reconnect.</summary>
     public event Action? RoomsChanged;
 
+    /// <summary>With <see cref="ClusterClientOptions.Reads"/>: raised when the user has read a room on another device.</summary>
+    public event Action<ReadPosition>? ReadElsewhere;
+
     /// <summary>
     /// Raised with the presence of the users passed to <see cref="WatchAsync"/>: first all of them, then those who have changed.
     /// </summary>
@@ -148,6 +151,8 @@ public sealed partial class ClusterClient : IAsyncDisposable
     internal void Raise(RoomTyping typing) => Typing?.Invoke(typing);
 
     internal void Raise(IReadOnlyList<PersonStatus> people) => PeopleChanged?.Invoke(people);
+
+    internal void Raise(ReadPosition position) => ReadElsewhere?.Invoke(position);
 
     internal void RaiseRoomsChanged() => RoomsChanged?.Invoke();
 

@@ -85,6 +85,12 @@ public sealed record ClusterClientOptions
     /// </summary>
     public int? NewestMax { get; init; }
 
+    /// <summary>
+    /// When the user reads on another device, raise <see cref="ClusterClient.ReadElsewhere"/> at once, and not
+    /// <see cref="ClusterClient.RoomsChanged"/> within 5 s. False by default. Servers before 0.3.0 ignore it.
+    /// </summary>
+    public bool Reads { get; init; }
+
     /// <summary>Longest frame accepted from a server, in bytes, 64 KiB or more. 4 MiB by default; servers send at most 1 MiB.</summary>
     public int FrameBytesMax { get; init; } = 4 << 20;
 

@@ -20,6 +20,7 @@ internal enum CommandKind
     // Those above take effect once and in order, those below are simply asked again.
     Read,
     Typing,
+    Focus,
     History,
     Search,
     Pinned,

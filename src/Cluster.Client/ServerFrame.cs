@@ -31,6 +31,9 @@ internal sealed class ServerFrame
     private string _type = "";
     private string _name = "";
     private JsonElement? _data;
+    private long _read;
+    private int _unread;
+    private int _mentions;
 
     public string Op { get; private set; } = "";
     public long Id { get; private set; }
@@ -96,6 +99,8 @@ internal sealed class ServerFrame
 
     public EntityEvent ToEntityEvent() => new(Seq, RoomItemReader.TimeOf(AtUnixMs), User.Length > 0 ? User : null, _name, _data ?? default);
 
+    public ReadPosition ToReadPosition() => new() { Room = Room, Read = _read, Head = Head, Unread = _unread, Mentions = _mentions };
+
     /// <summary>How people are; the next frame gets a list of its own.</summary>
     public IReadOnlyList<PersonStatus> TakeStatuses()
     {
@@ -137,6 +142,7 @@ internal sealed class ServerFrame
         ExpiresIn = null;
         _title = _topic = _type = _name = "";
         _data = null;
+        _read = _unread = _mentions = 0;
         _unknown = null;
         _profiles = null;
         _listed = null;
@@ -197,6 +203,9 @@ internal sealed class ServerFrame
         else if (Is(ref json, "type"u8)) _type = json.GetString() ?? "";
         else if (Is(ref json, "name"u8)) _name = StringPool.Get(ref json);
         else if (Is(ref json, "data"u8)) _data = JsonElement.ParseValue(ref json);
+        else if (Is(ref json, "read"u8)) _read = json.GetInt64();
+        else if (Is(ref json, "unread"u8)) _unread = json.GetInt32();
+        else if (Is(ref json, "mentions"u8)) _mentions = json.GetInt32();
         else json.Skip();
     }
 

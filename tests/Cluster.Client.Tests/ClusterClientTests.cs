@@ -231,6 +231,27 @@ public class ClusterClientTests
     }
 
     [Fact]
+    public async Task A_client_that_asks_for_read_positions_gets_them_and_can_name_the_room_on_screen()
+    {
+        await using var a = await SocketServer.StartAsync("a");
+        await using var client = new ClusterClient(new() { Hosts = [a.Address], User = "ada", Reads = true });
+        var told = Channel.CreateUnbounded<ReadPosition>();
+        client.ReadElsewhere += position => told.Writer.TryWrite(position);
+        var server = await client.ConnectToAsync(a);
+
+        await server.SendAsync("""{"op":"read","direct":"bob","read":7,"unread":3,"mentions":2,"head":11}""");
+        var focusing = client.FocusAsync("raku", Cancel);
+        var focus = await server.ReadAsync();
+        await server.SendAsync("""{"op":"ok","id":1}""");
+        await focusing;
+
+        var position = await told.Reader.ReadAsync(Cancel);
+        Assert.Equal((RoomAddress.Direct("bob"), 7, 3, 2, 11), (position.Room, position.Read, position.Unread, position.Mentions, position.Head));
+        Assert.Equal(("focus", "raku"), ((string?)focus["cmd"], (string?)focus["room"]));
+        Assert.Contains("\"reads\":true", System.Text.Encoding.UTF8.GetString(ClientFrames.Hello(null, [], null, wantsReads: true)), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Options_that_cannot_be_are_named_all_at_once()
     {
         var endless = Assert.Throws<ArgumentException>(() => new ClusterClient(new() { Hosts = [new("http://a")], CommandTimeout = TimeSpan.FromDays(50), ConnectTimeout = TimeSpan.FromDays(50), SilenceLimit = TimeSpan.FromDays(2) }));

@@ -321,6 +321,24 @@ const cases = {
     client.close();
   },
 
+  async 'read positions are asked for in the hello, and the focus is said again on the next connection'() {
+    const { client, socket } = await connected({ reads: true });
+    const told = [];
+    client.onRead = position => told.push(position);
+    socket.tell({ op: 'read', direct: 'bob', read: 7, unread: 3, head: 11 });
+    assert.equal(socket.sent[0].reads, true);
+    assert.deepEqual(told, [{ room: directRoom('bob'), head: 11, read: 7, unread: 3, mentions: 0 }]);
+    for (const room of [undefined, 'one', 'one']) client.focus(room);
+    assert.deepEqual(socket.sent.slice(1), [{ op: 'cmd', id: 1, cmd: 'focus' }, { op: 'cmd', id: 2, cmd: 'focus', room: 'one' }]);
+    socket.onclose({});
+    client.focus('two');
+    pass(200);
+    Socket.opened.at(-1).welcome({}, { resumed: true });
+    await settled();
+    assert.deepEqual(Socket.opened.at(-1).sent.at(-1), { op: 'cmd', id: 3, cmd: 'focus', room: 'two' });
+    client.close();
+  },
+
   async 'bad input fails its own call at once, and nobody need wait for it'() {
     const { client, socket } = await connected();
     await failsWith(client.join(), 'BadRoomName', 'name one');

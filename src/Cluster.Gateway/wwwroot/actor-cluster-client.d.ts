@@ -36,6 +36,8 @@ export interface SessionOptions {
   connectRoundsMax?: number;
   /** The most missed items that a room delivers after a reconnect, 0 to 500. All by default. */
   newestMax?: number | null;
+  /** When the user reads on another device, call `onRead` and not `onRooms`. False by default. */
+  reads?: boolean;
   /** Commands in flight. 128 by default. */
   unansweredMax?: number;
   /** Commands that may wait for a connection. 1,000 by default. */
@@ -208,6 +210,8 @@ export class ClusterClient {
   onTyping: (room: Room, user: string) => void;
   /** The result of `rooms()` has changed. */
   onRooms: () => void;
+  /** With the option `reads`: the user has read elsewhere. The counts are as of the item `head`. Ignore a `read` that is not above yours. */
+  onRead: (position: { room: Room; head: number; read: number; unread: number; mentions: number }) => void;
   /** These profiles have changed since `users()` was asked about them. Ask again, also after a reconnect. */
   onProfiles: (users: string[]) => void;
   onPeople: (people: PersonStatus[]) => void;
@@ -254,6 +258,8 @@ export class ClusterClient {
   read(room: Room, seq: number): Promise<Sequenced>;
   /** Repeat it every 5 s while the user types. */
   typing(room: Room): Promise<Sequenced>;
+  /** From now on `onTyping` is called only for this room; without a room, not at all. It lasts across reconnects. */
+  focus(room?: Room): void;
   /** Uploads a file for a later `say`. A Blob needs a `name`. */
   attach(room: Room, file: Blob, options?: { name?: string; signal?: AbortSignal }): Promise<RoomFile>;
   /** A download URL that is valid for a minute. */

@@ -33,6 +33,8 @@ export class ClusterClient {
   #heardAt = 0;
   #asked = false;
   #conferences = new Map();
+  /** The room that focus() named last; empty for none, and null if it was never called. */
+  #focus = null;
   /** Ends what goes over HTTP when another node is connected to: the former one may be frozen, and would never answer. */
   #stay = new AbortController();
   #stayedAt = '';
@@ -43,6 +45,7 @@ export class ClusterClient {
    * believes it. newestMax: 0 to 500, how many items of a room are told at most after a time without a connection (see onSkipped).
    * WebSocket: the class to use, for where there is no global one. The rest has defaults.
    * accessToken: returns the token before each connection attempt and for renewals. path: the gateway's, appended to each host.
+   * reads: true to get onRead, and not onRooms, when the user reads on another device.
    */
   constructor({ user = null, accessToken = null, path = '/ws', WebSocket = globalThis.WebSocket, ...session }) {
     if (!WebSocket) throw new TypeError('There is no WebSocket here; pass a class as the option WebSocket.');
@@ -61,6 +64,8 @@ export class ClusterClient {
     this.onTyping = () => {};
     /** (): what rooms() answers has changed. After a time without a connection ask again in any case. */
     this.onRooms = () => {};
+    /** ({room, head, read, unread, mentions}): the user has read elsewhere. Only with the option `reads`. */
+    this.onRead = () => {};
     /** (people): how those are now whom watch() names, {user, online, show, text, seen}; first all of them, then who has changed. */
     this.onPeople = () => {};
     /** (users): their profiles have changed since users() was asked about them. Ask again, also after a reconnect. */
@@ -144,6 +149,13 @@ export class ClusterClient {
   /** The others are told that he writes; to be repeated every 5 s. */
   typing(room) { return this.#run('typing', room); }
 
+  /** From now on onTyping is called only for this room; without a room, not at all. It lasts across reconnects. */
+  focus(room = '') {
+    if (room === this.#focus) return;
+    this.#focus = room;
+    this.#sendFocus();
+  }
+
   /** {items, head, begins, stale}: what was said after `after`; moves no cursor. */
   history(room, after, limit) { return this.#run('history', room, { after, limit }); }
 
@@ -224,6 +236,9 @@ export class ClusterClient {
   }
 
   async #addressOf(kind, room, fields) { return new URL((await this.#run(kind, room, fields)).url, this.#address).href; }
+
+  /** An older server rejects it, and sends the typing of all rooms. */
+  #sendFocus() { if (this.#focus !== null && this.#session.isUp) this.#run('focus', this.#focus); }
 
   #run(kind, room, fields = {}) {
     const answer = new Promise((resolve, reject) => {
@@ -371,6 +386,7 @@ export class ClusterClient {
       else if (effect.profilesChanged) this.#raise(() => this.onProfiles(effect.profilesChanged));
       else if (effect.typing) this.#raise(() => this.onTyping(effect.typing.room, effect.typing.user));
       else if (effect.roomsChanged) this.#raise(() => this.onRooms());
+      else if (effect.read) this.#raise(() => this.onRead(effect.read));
       else if (effect.people) this.#raise(() => this.onPeople(effect.people));
       else if (effect.endRoom) this.#raise(() => this.#listenerOf(effect.endRoom.room).onEnded(effect.endRoom.code, effect.endRoom.message));
       else if (effect.timer) this.#after(effect.afterMs, () => this.#feed(this.#socket, due => this.#session.due(effect.timer, due)));
@@ -383,6 +399,7 @@ export class ClusterClient {
       else if (effect.tell) {
         if (effect.tell.state === 'connected') {
           this.#connecting.resolve();
+          if (this.#focus !== null) queueMicrotask(() => this.#sendFocus()); // After the commands that are sent again.
           this.#tokens?.keepRenewed(this.#session.expiresInMs, accessToken => this.#run('renew', '', { accessToken }));
           if (this.#stayedAt !== this.node) {
             this.#stay.abort();

@@ -14,7 +14,7 @@ const ROOMLESS = new Set([
 /** These end with their connection. */
 const TRANSIENT = new Set(['fill', 'renew', 'follow', 'unfollow']);
 const isOrdered = command => ORDERED.has(command.kind);
-const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (kind === 'search' && room === ''); // All of one's own are looked through.
+const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (room === '' && ['search', 'focus'].includes(kind));
 export const opensRoom = command => command.kind === 'create' || command.kind === 'join';
 
 /** What op, id and prev add to a command's frame at most. */

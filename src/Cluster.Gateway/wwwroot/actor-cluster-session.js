@@ -13,6 +13,8 @@ const CONNECT_MAX_MS = 30000;
 
 const personOf = raw => ({ user: raw.user ?? '', online: raw.online === true, show: raw.show ?? 'available', text: raw.text ?? '', seen: raw.seen ?? 0 });
 
+const readPositionOf = raw => ({ room: roomOf(raw), head: raw.head ?? 0, read: raw.read ?? 0, unread: raw.unread ?? 0, mentions: raw.mentions ?? 0 });
+
 function isAddress(host) {
   try {
     return /^https?:$/.test(new URL(host).protocol);
@@ -89,19 +91,19 @@ class HostList {
 /**
  * One client's side of the protocol. Every input takes `effects`, an array, and appends what is to be done, in order: {send},
  * {complete, answer}, {reset}, {deliver: {room, items}}, {skip: {room, after}}, {rewind: {room, after}},
- * {endRoom}, {typing: {room, user}}, {roomsChanged}, {people}, {tell},
+ * {endRoom}, {typing: {room, user}}, {roomsChanged}, {read}, {people}, {tell},
  * {stream, event}, {stream, rewound}, {stream, ended}, {timer, afterMs}, {disconnect}, {giveUp}.
  * A connection's life is nextHost, opened, received…, lost, with a tick each second; an attempt that fails skips the middle.
  */
 export class ClientSession {
-  constructor({ hosts, connectTimeoutMs = 2000, connectRoundsMax = 8, ...options }) {
+  constructor({ hosts, connectTimeoutMs = 2000, connectRoundsMax = 8, reads = false, ...options }) {
     this.hosts = new HostList(hosts, connectTimeoutMs);
     this.commands = new CommandWindow(options);
     this.rooms = new RoomStreams(this.commands, options);
     this.entities = new EntityStreams(this.commands);
     Object.assign(this, { connectRoundsMax, phase: 'down', token: null, fatalCode: '', welcomedNow: false, welcomedAt: 0 });
     Object.assign(this, { spreadMs: 0, wasWelcomed: false, clientId: '', node: '', user: '', failOvers: 0 });
-    Object.assign(this, { expiresInMs: null, lastBye: null, usesEarlierToken: false });
+    Object.assign(this, { expiresInMs: null, lastBye: null, usesEarlierToken: false, reads });
   }
 
   get isUp() { return this.phase === 'up'; }
@@ -115,7 +117,8 @@ export class ClientSession {
 
   opened(effects) {
     this.phase = 'hello';
-    effects.push({ send: { op: 'hello', v: 1, ...(this.token !== null && { token: this.token }), rooms: this.rooms.cursors() } });
+    const token = this.token !== null && { token: this.token };
+    effects.push({ send: { op: 'hello', v: 1, ...token, ...(this.reads && { reads: true }), rooms: this.rooms.cursors() } });
   }
 
   lost(reason, nowMs, effects) {
@@ -186,6 +189,7 @@ export class ClientSession {
       case 'unfollowed': this.entities.unfollowed(frame, effects); break;
       case 'typing': effects.push({ typing: { room: roomOf(frame), user: frame.user ?? '' } }); break;
       case 'rooms': effects.push({ roomsChanged: true }); break;
+      case 'read': effects.push({ read: readPositionOf(frame) }); break;
       case 'presence': effects.push({ people: (frame.people ?? []).map(personOf) }); break;
       case 'profiles': effects.push({ profilesChanged: frame.users ?? [] }); break;
       case 'spread': this.takeSpread(frame.ms); break;

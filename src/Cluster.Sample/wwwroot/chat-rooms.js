@@ -44,6 +44,12 @@ export class Rooms {
       client.onSkipped(key, after);
     };
     client.onRooms = () => this.refresh().catch(() => {});
+    client.onRead = position => {
+      const room = this.all.get(position.room);
+      if (!room?.isCounted) return; // Its list is on the way.
+      room.list({ title: room.title, role: room.role, ...position });
+      this.onList();
+    };
     client.onRoomEnded = (key, code, message) => {
       const room = this.all.get(key);
       this.all.delete(key);

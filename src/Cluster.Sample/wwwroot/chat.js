@@ -97,6 +97,7 @@ async function choose(find, seq) {
 function show(room, seq) {
   choices++;
   current = room;
+  client.focus(room?.key);
   $('chat').dataset.view = room ? 'room' : 'rooms';
   const part = !room ? 'none' : room.isInvited ? 'invitation' : 'room';
   for (const id of ['none', 'invitation', 'room']) $(id).hidden = id !== part;
@@ -159,7 +160,7 @@ async function showFound(key, { seq }) {
 }
 
 async function start() {
-  client = await connect({ newestMax: 100 }, () => {
+  client = await connect({ newestMax: 100, reads: true }, () => {
     rooms?.refresh().catch(() => {}); // What somebody changed meanwhile, nobody has told.
     if (people) watch({ again: true });
   });
@@ -203,6 +204,7 @@ async function start() {
   rooms.onTyping = (room, user) => messages.showTyping(room, user);
   rooms.onNews = (room, item) => notify(room, item, client.user);
   rooms.onRestarted = (room, after) => messages.restart(room, after);
+  client.focus();
   offerNotifications();
   if (!isTouched) $('room-name').focus();
   await rooms.refresh();
