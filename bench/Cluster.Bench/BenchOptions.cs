@@ -19,7 +19,7 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
 {
     public const string Usage = "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] " +
         "[--runs R=5] [--warm-up S] [--nodes 3] [--kill K] [--awake N] [--shape small|medium|large] [--connections N=100000] " +
-        "[--messages N] [--no-index] [--peer] [--postgres] [--input FILE] [--json]";
+        "[--messages N] [--users N] [--unread N] [--released] [--server FILE] [--no-index] [--peer] [--postgres] [--input FILE] [--json]";
 
     /// <summary>The rooms of a row that has WebSocket clients.</summary>
     public Shape Shape { get; init; } = Shape.Medium;
@@ -32,6 +32,18 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
 
     /// <summary>The size of the history in <c>rooms</c>, <c>journal</c>, <c>search</c> and <c>erasure</c>; null for their own.</summary>
     public int? Messages { get; init; }
+
+    /// <summary>The users of the rows <c>office*</c>; null for their own number.</summary>
+    public int? Users { get; init; }
+
+    /// <summary>The unread messages of each room there; null for their own number.</summary>
+    public int? Unread { get; init; }
+
+    /// <summary>Their clients act as the chat page of 0.2.1.</summary>
+    public bool Released { get; init; }
+
+    /// <summary>The <c>Cluster.Sample.dll</c> of another build, which they run in place of this one.</summary>
+    public string? Server { get; init; }
 
     /// <summary>For the nodes of the rows <c>persist-*</c>, <c>chat*</c> and <c>overload</c>.</summary>
     public string[] Settings { get; init; } = [];
@@ -61,9 +73,13 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
                 "--awake" => options with { Awake = Number(argument, Value(), 1, 100_000) },
                 "--connections" => options with { Connections = Number(argument, Value(), 10, 1_000_000) },
                 "--messages" => options with { Messages = Number(argument, Value(), 10_000, 100_000_000) },
+                "--users" => options with { Users = Number(argument, Value(), 20, 100_000) },
+                "--unread" => options with { Unread = Number(argument, Value(), 0, 10_000) },
+                "--released" => options with { Released = true },
+                "--server" => options with { Server = Existing(Value()) },
                 "--no-index" => options with { Settings = ["--Cluster:Search:Index=false"] },
                 "--peer" => options with { Peer = true },
-                "--input" => options with { Input = Value() is var file && File.Exists(file) ? file : throw new ArgumentException($"There is no file '{file}'.") },
+                "--input" => options with { Input = Existing(Value()) },
                 "--rooms" => options with { Rooms = Number(argument, Value(), 1, 1_000_000) },
                 "--callers" => options with { Callers = Number(argument, Value(), 1, 10_000) },
                 "--runs" => options with { Runs = Number(argument, Value(), 1, 1_000) },
@@ -76,6 +92,8 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
         }
         return options.Name.Length > 0 ? options : throw new ArgumentException("Name a bench.");
     }
+
+    private static string Existing(string file) => File.Exists(file) ? file : throw new ArgumentException($"There is no file '{file}'.");
 
     private static int Number(string name, string text, int least, int most) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most ? number : throw new ArgumentException($"{name} takes {least} to {most}, not '{text}'.");

@@ -1,0 +1,64 @@
+using ActorCluster.Demo.Nodes;
+using ActorCluster.Persistence;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
+using ActorCluster.Tests.Shared;
+
+namespace ActorCluster.Bench.Office;
+
+/// <summary>Processes of the sample server, and their database.</summary>
+internal sealed class OfficeCluster : IAsyncDisposable
+{
+    private const int RestSecondsMax = 300;
+
+    private readonly PostgresServer? _postgres;
+
+    public OfficeCluster(BenchOptions options, TempFolder folder, int nodes)
+    {
+        _postgres = options.Postgres ? PostgresServer.Durable() : null;
+        Nodes = new NodeSet(nodes, options.Server ?? Servers.Sample, folder.Path, _postgres?.ConnectionString, options.Settings);
+    }
+
+    public NodeSet Nodes { get; }
+
+    public IReadOnlyList<Uri> Addresses => [.. Enumerable.Range(0, Nodes.Count).Select(node => Nodes[node].Clients)];
+
+    public async Task StartAsync(Floor floor, int unread)
+    {
+        await Nodes.StartAllAsync(default).ConfigureAwait(false);
+        var store = _postgres is null ? StoreLocation.OfFile(Nodes.StoreFile) : new StoreAddress(true, _postgres.ConnectionString, "actorcluster");
+        await UnreadHistory.WriteAsync(store, floor, unread).ConfigureAwait(false);
+        _postgres?.Execute($"ANALYZE {store.Table(JournalSchema.Journal)}, {store.Table(RoomSchema.Members)}");
+        await RestAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>As <see cref="Window.Open"/>, but with the CPU time of the nodes and the database alone.</summary>
+    public Func<double, Window> OpenWindow()
+    {
+        var backends = _postgres?.Execute("SELECT array_agg(pid) FROM pg_stat_activity WHERE pid <> pg_backend_pid()") as int[] ?? [];
+        var own = Environment.CpuUsage.TotalTime;
+        var close = Window.Open([.. Enumerable.Range(0, Nodes.Count).Select(Nodes.ProcessOf), .. backends]);
+        return operations =>
+        {
+            var window = close(operations);
+            return window with { CpuSeconds = window.CpuSeconds - (Environment.CpuUsage.TotalTime - own).TotalSeconds };
+        };
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await Nodes.DisposeAsync().ConfigureAwait(false);
+        _postgres?.Dispose();
+    }
+
+    /// <summary>Waits until the nodes have indexed the history, which shows in their CPU time.</summary>
+    private async Task RestAsync()
+    {
+        for (var (seconds, quiet) = (0, 0); quiet < 2 && seconds < RestSecondsMax; seconds++)
+        {
+            var close = OpenWindow();
+            await Task.Delay(1_000).ConfigureAwait(false);
+            quiet = close(1).CpuSeconds < 0.15 + (0.1 * Nodes.Count) ? quiet + 1 : 0;
+        }
+    }
+}

@@ -1,0 +1,337 @@
+using System.Text.Json;
+
+namespace ActorCluster.Bench.Office;
+
+/// <summary>Which chat page a <see cref="Page"/> imitates.</summary>
+internal enum PageKind
+{
+    Present,
+
+    /// <summary>That of 0.2.1.</summary>
+    Released,
+}
+
+/// <summary>The commands that the sample's chat page sends, for what it receives and what its user does. Not thread-safe.</summary>
+/// <remarks>It has no socket and no clock, so that a browser test can compare it with the real page.</remarks>
+/// <param name="kind">Which page.</param>
+/// <param name="watched">The users whose presence it shows.</param>
+/// <param name="send">Takes its frames.</param>
+internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<string> send)
+{
+    private const int ReadEveryMs = 2_000;
+    private const int NamesFreshMs = 120_000;
+    private const int NamesPerQuery = 100;
+    private const int RoomsKept = 10;
+
+    private readonly Dictionary<string, Room> _rooms = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<long, Command> _unanswered = [];
+    private readonly HashSet<string> _named = new(StringComparer.Ordinal);
+
+    /// <summary>The rooms whose history it has; the most recently opened comes last.</summary>
+    private readonly List<Room> _kept = [];
+    private Room? _open;
+    private string? _token;
+    private long _lastId;
+    private long _nowMs;
+    private long _namedSinceMs;
+    private bool _isNaming;
+    private bool _isUp;
+    private bool _isListOutdated;
+
+    /// <summary>It has its list, and the server has answered all commands.</summary>
+    public bool IsSettled => _isUp && _rooms.Count > 0 && _unanswered.Count == 0;
+
+    /// <summary>It receives its rooms' items, and sends nothing but messages.</summary>
+    public bool OnlyListens { get; private set; }
+
+    public int SpreadMs { get; private set; }
+
+    /// <summary>The messages that it has received.</summary>
+    public long Delivered { get; private set; }
+
+    public long Commands => _lastId;
+
+    /// <summary>The commands that the server has rejected for good.</summary>
+    public long Failed { get; private set; }
+
+    public void Connected()
+    {
+        var cursors = _rooms.Values.Where(room => room.IsFollowed).Select(room =>
+            $$"""{"room":"{{room.Name}}","after":{{room.Head}},{{(room.At > 0 ? $"\"at\":{room.At}," : "")}}"newest":100}""");
+        var token = _token is null ? "" : $"\"token\":\"{_token}\",";
+        var reads = kind == PageKind.Present ? "\"reads\":true," : "";
+        send($$"""{"op":"hello","v":1,{{token}}{{reads}}"rooms":[{{string.Join(',', cursors)}}]}""");
+    }
+
+    public void Disconnected() => _isUp = false;
+
+    /// <summary>Changes between a listener and a page.</summary>
+    public void Listen(bool onlyListens)
+    {
+        OnlyListens = onlyListens;
+        Watch();
+        Draw();
+    }
+
+    public void Open(string name)
+    {
+        Read();
+        var room = _open = _rooms[name];
+        Focus();
+        if (!_kept.Remove(room)) Load(room);
+        _kept.Add(room);
+        if (kind == PageKind.Present && _kept.Count > RoomsKept) _kept.RemoveAt(0);
+        Draw();
+    }
+
+    public void Type(string room)
+    {
+        if (!OnlyListens) Ask("typing", _rooms[room]);
+    }
+
+    public void Say(string room, string text) => Ask("say", _rooms[room], $",\"text\":\"{text}\"");
+
+    /// <summary>No command of the real page: a hello is not answered room by room, but this join is, once the room is streamed.</summary>
+    public void ConfirmOpenRoom(Action confirmed)
+    {
+        if (_open is null) confirmed();
+        else Ask("join", _open, ",\"newest\":0", _ => confirmed());
+    }
+
+    /// <summary>Asks for the list of rooms, unless a question is under way: then it asks once more after the answer.</summary>
+    public void List(Action? listed = null)
+    {
+        if (_unanswered.Values.FirstOrDefault(command => command.Name == "rooms") is { } asked)
+        {
+            _isListOutdated = true;
+            asked.Answered += _ => listed?.Invoke();
+            return;
+        }
+
+        _isListOutdated = false;
+        Ask("rooms", null, "", list =>
+        {
+            TakeList(list);
+            listed?.Invoke();
+        });
+    }
+
+    /// <summary>Does what waits for time: read marks and retries.</summary>
+    public void Tick(long nowMs)
+    {
+        _nowMs = nowMs;
+        Look();
+        if (_unanswered.Count == 0 || !_isUp) return;
+        foreach (var command in _unanswered.Values.Where(command => command.RetryAtMs <= nowMs)) Send(command);
+    }
+
+    /// <param name="frame">Of the server.</param>
+    /// <param name="listed">Called after a welcome, when the page has its list of rooms.</param>
+    public void Receive(JsonElement frame, Action? listed = null)
+    {
+        switch (frame.GetProperty("op").GetString())
+        {
+            case "items":
+                TakeItems(frame);
+                break;
+            case "ok" when _unanswered.Remove(frame.GetProperty("id").GetInt64(), out var command):
+                command.Answered?.Invoke(frame);
+                break;
+            case "typing" when _open is { } room && frame.GetProperty("room").ValueEquals(room.Name):
+                room.Shown.Add(frame.GetProperty("user").GetString()!);
+                Draw();
+                break;
+            case "err":
+                TakeError(frame);
+                break;
+            case "rooms" when !OnlyListens:
+                List();
+                break;
+            case "spread":
+                SpreadMs = frame.GetProperty("ms").GetInt32();
+                break;
+            case "welcome":
+                TakeWelcome(frame, listed);
+                break;
+        }
+    }
+
+    private void TakeWelcome(JsonElement welcome, Action? listed)
+    {
+        _token = welcome.GetProperty("token").GetString();
+        SpreadMs = welcome.GetProperty("spreadMs").GetInt32();
+        _isUp = true;
+        foreach (var command in _unanswered.Values) Send(command);
+        List(listed);
+        Watch();
+        Focus();
+    }
+
+    private void TakeList(JsonElement list)
+    {
+        foreach (var entry in list.GetProperty("rooms").EnumerateArray())
+        {
+            var name = entry.GetProperty("room").GetString()!;
+            if (_rooms.ContainsKey(name)) continue;
+            var room = _rooms[name] = new Room(name) { Read = entry.GetProperty("read").GetInt64() };
+            Ask("join", room, ",\"newest\":0", joined =>
+            {
+                room.Head = Math.Max(room.Head, joined.GetProperty("head").GetInt64());
+                room.IsFollowed = true;
+                if (room.At == 0 && joined.TryGetProperty("at", out var at)) room.At = at.GetInt64();
+            });
+        }
+
+        if (_isListOutdated) List();
+    }
+
+    private void TakeItems(JsonElement frame)
+    {
+        var room = _rooms[frame.GetProperty("room").GetString()!];
+        foreach (var item in frame.GetProperty("items").EnumerateArray())
+        {
+            room.Head = item.GetProperty("seq").GetInt64();
+            room.At = item.GetProperty("at").GetInt64();
+            if (item.GetProperty("kind").ValueEquals("message")) Delivered++;
+            if (room != _open) continue;
+            Show(room, item);
+            Draw();
+        }
+    }
+
+    private void TakeError(JsonElement error)
+    {
+        var id = error.GetProperty("id").GetInt64();
+        if (!_unanswered.TryGetValue(id, out var command)) return;
+        if (error.GetProperty("retry").GetBoolean())
+        {
+            command.RetryAtMs = _nowMs + (error.TryGetProperty("afterMs", out var after) ? after.GetInt64() : 25);
+            return;
+        }
+
+        _unanswered.Remove(id);
+        if (command.Name != "focus") Failed++; // A released server does not know it.
+    }
+
+    /// <summary>The released page reads the newest items. The present one reads around the first unread message.</summary>
+    private void Load(Room room)
+    {
+        room.Shown.Clear();
+        if (kind == PageKind.Released)
+        {
+            LoadPage(room, "before", room.Head + 1);
+            return;
+        }
+
+        Ask("pinnedMessages", room);
+        Ask("info", room);
+        LoadPage(room, "before", room.Read + 1);
+        if (room.Read < room.Head) LoadPage(room, "after", room.Read);
+    }
+
+    private void LoadPage(Room room, string side, long seq)
+    {
+        room.Loading++;
+        Ask("history", room, $",\"{side}\":{seq},\"limit\":50", page =>
+        {
+            foreach (var item in page.GetProperty("items").EnumerateArray()) Show(room, item);
+            room.Loading--;
+            Draw();
+        });
+    }
+
+    private static void Show(Room room, JsonElement item)
+    {
+        if (item.TryGetProperty("user", out var user)) room.Shown.Add(user.GetString()!);
+    }
+
+    /// <summary>Asks for the display names that the open room needs, one query at a time.</summary>
+    private void Draw()
+    {
+        Look();
+        if (OnlyListens || _isNaming || _open is not { Loading: 0 } room) return;
+        if (kind == PageKind.Present && _nowMs - _namedSinceMs > NamesFreshMs)
+        {
+            _named.Clear();
+            _namedSinceMs = _nowMs;
+        }
+
+        if (room.Shown.Where(_named.Add).Take(NamesPerQuery).ToList() is not { Count: > 0 } users) return;
+        _isNaming = true;
+        Ask("users", null, UsersField(users), _ =>
+        {
+            _isNaming = false;
+            Draw();
+        });
+    }
+
+    private static string UsersField(IEnumerable<string> users) => $",\"users\":[{string.Join(',', users.Select(user => $"\"{user}\""))}]";
+
+    /// <summary>The user sees the end of the open room.</summary>
+    private void Look()
+    {
+        if (_open is not null && (kind == PageKind.Released || _nowMs >= _open.ReadAtMs + ReadEveryMs)) Read();
+    }
+
+    private void Read()
+    {
+        if (OnlyListens || _open is not { Loading: 0 } room || room.Read >= room.Head) return;
+        room.Read = room.Head;
+        room.ReadAtMs = _nowMs;
+        Ask("read", room, $",\"seq\":{room.Head}");
+    }
+
+    private void Watch() => Ask("watch", null, UsersField(OnlyListens ? [] : watched));
+
+    private void Focus()
+    {
+        if (kind == PageKind.Present) Ask("focus", _open);
+    }
+
+    private void Ask(string name, Room? room, string fields = "", Action<JsonElement>? answered = null)
+    {
+        var address = room is null ? "" : $",\"room\":\"{room.Name}\"";
+        var frame = $$"""{"op":"cmd","id":{{++_lastId}},"cmd":"{{name}}"{{address}}{{fields}}}""";
+        var command = _unanswered[_lastId] = new Command(name, frame) { Answered = answered };
+        if (_isUp) Send(command);
+    }
+
+    private void Send(Command command)
+    {
+        command.RetryAtMs = long.MaxValue;
+        send(command.Frame);
+    }
+
+    private sealed class Command(string name, string frame)
+    {
+        public string Name => name;
+
+        public string Frame => frame;
+
+        public Action<JsonElement>? Answered { get; set; }
+
+        public long RetryAtMs { get; set; } = long.MaxValue;
+    }
+
+    private sealed class Room(string name)
+    {
+        public string Name => name;
+
+        public long Head { get; set; }
+
+        /// <summary>The time of the item at <see cref="Head"/>.</summary>
+        public long At { get; set; }
+
+        public long Read { get; set; }
+
+        public long ReadAtMs { get; set; } = -ReadEveryMs;
+
+        public bool IsFollowed { get; set; }
+
+        /// <summary>The pages of its history that are on their way.</summary>
+        public int Loading { get; set; }
+
+        /// <summary>The users whose names it shows.</summary>
+        public HashSet<string> Shown { get; } = new(StringComparer.Ordinal);
+    }
+}
