@@ -95,6 +95,10 @@ export const historyCases = {
     await part('button', 'Jump to the first unread').click();
     const { seq } = await gateway.frame({ cmd: 'read' });
     assert.ok(seq > 31 && seq < 50, `${seq}`);
+    await part('button', 'Jump to newest').click();
+    await part('missed').waitFor();
+    gateway.send({ op: 'read', room: 'lobby', head: 70, read: 70, unread: 0 }); // On another device.
+    await part('missed').waitFor({ state: 'hidden' });
   },
 
   async 'after a lost connection, a skip and a rewind it shows what the room has'({ gateway, open, part }) {

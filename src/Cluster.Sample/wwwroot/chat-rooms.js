@@ -104,7 +104,7 @@ export class Rooms {
         if (!room.isInvited) this.all.delete(key);
         throw error;
       }
-      this.refresh().catch(() => {});
+      await this.refresh().catch(() => {}); // Its entry says where the unread messages begin.
     }
     await room.joined; // Its stream begins at the head that the join gives.
     return room;
@@ -157,7 +157,7 @@ export class Rooms {
     const [isNew, isOwn] = [item.kind === 'message' && item.seq > room.head, item.user === this.#client.user];
     const isUnreadChange = ['edited', 'deleted'].includes(item.kind) && item.of > room.read && item.text !== null;
     room.take(item);
-    if (isNew && !isOwn) room.addUnread(item.seq, this.mentionsMe(item.text));
+    if (isNew && !isOwn && item.seq > room.read) room.addUnread(item.seq, this.mentionsMe(item.text));
     if (isUnreadChange && !room.changeUnread(item, this.mentionsMe(item.text))) this.#recount(room);
     if (item.kind === 'did' && item.whom === this.#client.user && ROLES.includes(item.act)) room.role = item.act;
     if (isNew && !isOwn) this.onNews(room, item);

@@ -37,6 +37,11 @@ export class Connection {
     };
     client.onSkipped = client.onRewound = (key, after) => key === room && conversation.restart(after);
     client.onTyping = (key, user) => key === room && conversation.showTyping(user);
+    client.onRead = position => {
+      if (position.room !== room) return;
+      conversation.position.learn(position.read);
+      conversation.changed();
+    };
     client.onRoomEnded = (key, code, message) => key === room && this.#end({ code, message });
     client.onConnection = change => this.#changed(change);
     this.#join().catch(error => this.#end(failureOf(error)));

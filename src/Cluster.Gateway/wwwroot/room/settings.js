@@ -34,6 +34,7 @@ export function clientOptionsOf(element, accessToken) {
     user: element.getAttribute('user') || null,
     accessToken: accessToken ?? (tokenUrl ? signal => fetchToken(tokenUrl, signal) : null),
     newestMax: MISSED_ITEMS_MAX,
+    reads: true,
   };
 }
 
