@@ -35,6 +35,7 @@ cases() { # script, arguments
   check "the types of the source" node_modules/.bin/tsc -p .
   check "the copies of other projects" node build/vendor.mjs --check
   cases texts.mjs
+  cases markdown.mjs
   cases package.mjs "$work"
 } >"$work/static.log" &
 [ $# = 1 ] || cases element.mjs >"$work/element.log"

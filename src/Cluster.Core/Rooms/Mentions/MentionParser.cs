@@ -49,7 +49,7 @@ internal static partial class MentionParser
         }
     }
 
-    /// <summary>What has no mentions, and what no name reaches across. Code is as in Markdown.</summary>
+    /// <summary>What has no mentions, and what no name reaches across. The pages' room/markdown.js takes the same for code.</summary>
     [GeneratedRegex(
         """
         # A fenced block of code, which may lack its end
@@ -58,7 +58,7 @@ internal static partial class MentionParser
         | (?<![`\\])(?<ticks>(?>`+))(?:(?!\n[ \r]*\n).)*?(?<!`)\k<ticks>(?!`)
         # A URL with a scheme, or a host name with a path
         | (?: (?<![a-zA-Z])(?>[a-zA-Z]+):// | (?<![@＠a-zA-Z0-9._-])(?>(?:[a-zA-Z0-9-]+\.)+[a-zA-Z]{2,}(?::[0-9]+)?)/ )
-          (?> [^\s<>"`()\u3001-\u3003\u3008-\u3011（），！？]+ | \([^\s()]*\) )*
+          (?> [^\s<>"`()\u3001-\u3003\u3008-\u3011（），！？]+ | \([^\s()`]*\) )*
         # The end of a line, and the zero-width space by which people avoid a mention
         | [\r\n\u2028\u2029] | (?<=[@＠])\u200B
         """,

@@ -1,7 +1,9 @@
 // Finds where the URLs in a text end.
 
 /** Spaces, quotation marks and the punctuation of Chinese and Japanese end a URL, and so does a particle right after ASCII. */
-const END = /[\s<>"`«»“”„‹›…\u3000-\u3004\u3008-\u3020\uff01-\uff0f\uff1a-\uff20\uff3b-\uff40\uff5b-\uff65]|(?<=[a-z\d)])\p{sc=Hiragana}/iu;
+const END =
+  /[\s<>"`«»“”„‹›…\u3000-\u3004\u3008-\u3020\uff01-\uff0f\uff1a-\uff20\uff3b-\uff40\uff5b-\uff65]|(?<=[a-z\d)*])\p{sc=Hiragana}/iu;
+const STOPS = new RegExp(`[()[\\]{}]|${END.source}`, 'giu');
 const CLOSING = new Map([[')', '('], [']', '['], ['}', '{']]);
 
 /**
@@ -9,17 +11,19 @@ const CLOSING = new Map([[')', '('], [']', '['], ['}', '{']]);
  * @param {string} text
  */
 export function urlAt(text) {
-  if (!/^https?:\/\//i.test(text)) return '';
-  const whole = text.slice(0, END.exec(text)?.index);
+  if (!/^https?:\/\/[^/]/i.test(text)) return '';
   /** @type {string[]} */
   const open = [];
-  let end = 0;
-  for (; end < whole.length; end++) {
-    if ('([{'.includes(whole[end])) open.push(whole[end]);
-    else if (CLOSING.has(whole[end]) && open.pop() !== CLOSING.get(whole[end])) break;
+  let end = text.length;
+  for (const { 0: stop, index } of text.matchAll(STOPS)) {
+    if ('([{'.includes(stop)) open.push(stop);
+    else if (!CLOSING.has(stop) || open.pop() !== CLOSING.get(stop)) {
+      end = index;
+      break;
+    }
   }
-  while (`.,;:!?'’*_~`.includes(whole[end - 1])) end--;
-  const url = whole.slice(0, end);
+  while (`.,;:!?'’*_~`.includes(text[end - 1])) end--;
+  const url = text.slice(0, end);
   return /^https?:\/\/[^/]/i.test(url) ? url : '';
 }
 

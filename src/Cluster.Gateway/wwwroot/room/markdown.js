@@ -33,15 +33,15 @@ const VISIBLE = /[\p{L}\p{N}\p{S}]/u;
 
 /** A line with no emphasis at all, and one in which single stars and underscores are operators or wildcards. */
 const STATEMENT = /^(?: {4}|\t|\$ )|[;{}]\r?$/;
-const EXPRESSION = /[={}|\\]|\w[([]|&&|\s--?[a-z]|(?:^|\s)[.~]{0,2}\/\S|\*\.\w/i;
+const EXPRESSION = /^#|[={}|\\]|[\w)][([]|\w ?\+ ?\w|\d\* \d|&&|\s--?[a-z]|(?:^|\s)[.~]{0,2}\/\S|\*\.\w/i;
 
 const GAP = String.raw`\s|\p{Extended_Pictographic}|\ufe0f|(?![!-~])\p{P}`;
 const UNSPACED = String.raw`[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Hangul}\p{sc=Thai}\uff01-\uff65]`;
 const WORD_START = String.raw`(?<=(?:^|${GAP})[(*_~]{0,4})`;
 const QUOTED_START = String.raw`(?<=(?:^|${GAP})[(["'*_~]{0,4})`;
 const WORD_END = String.raw`(?=[*_~.,;:!?)\]"']{0,8}(?:$|${GAP}))`;
-const SUFFIX = String.raw`(?=['-]\p{L})`;
-const FIRST = String.raw`(?![\s.,;:/\\)\]=])`;
+const SUFFIX = String.raw`(?=['-]\p{L}|[%\p{Sc}](?![\w({]))`;
+const FIRST = String.raw`(?![\s,;:/\\)\]=]|\.(?![A-Z]))(?<!\d \*+(?=[\d(]))`;
 const LAST = String.raw`(?<![\s/\\([=])`;
 const sticky = (/** @type {string} */ source) => new RegExp(source, 'uy');
 
@@ -49,7 +49,7 @@ const sticky = (/** @type {string} */ source) => new RegExp(source, 'uy');
 const EMPHASIS = {
   type: 'em',
   opens: sticky(`${WORD_START}[*_]${FIRST}(?![-+])`),
-  closes: sticky(`${LAST}(?<![-+,])[*_]${WORD_END}`),
+  closes: sticky(String.raw`${LAST}(?<![-+,_])(?:[*_]${WORD_END}|(?<=[。、」』）：！？])\*(?=${UNSPACED}))`),
 };
 
 /**
@@ -199,7 +199,8 @@ function codeOf(text, { from, to, marks, isFence, isClosed }) {
   const hasFoot = isClosed && lines.at(-1)?.trim() === '';
 
   // Tildes also underline and decorate, so they are markers only as equal lines of their own.
-  if (!typed.endsWith(isClosed ? marks : '') || (marks[0] === '~' && !(hasHead && hasFoot))) return { type: 'block', text: typed, language: '' };
+  const isDecoration = marks[0] === '~' && !(hasHead && hasFoot);
+  if (isDecoration || (isClosed && !typed.endsWith(marks))) return { type: 'block', text: typed, language: '' };
   return { type: 'block', text: [...(hasHead ? [] : [first]), ...(hasFoot ? lines.slice(0, -1) : lines)].join('\n'), language };
 }
 
@@ -234,11 +235,15 @@ function quotedPartOf([first, ...others], followsQuote) {
 function append(nodes, node) {
   const last = nodes.at(-1);
   if (node.type === 'text' && last?.type === 'text') last.text += node.text;
-  else if (node.type !== 'text' || node.text !== '') nodes.push(node);
+  else if (isShown(node)) nodes.push(node);
 }
+
+/** @param {MessageNode} node */
+const isShown = node => node.type !== 'text' || node.text !== '';
 
 /** @param {MessageNode[]} line */
 function parseLine(line) {
+  if (line.every(node => node.type !== 'text' || !/[*_~:]/.test(node.text))) return line.filter(isShown);
   /** @type {Map<number, MessageNode>} */
   const atoms = new Map();
   let flat = '';
@@ -250,10 +255,12 @@ function parseLine(line) {
   const pairs = pairsIn(flat, atoms);
   /** @type {MessageNode[][]} */
   const open = [[]];
-  for (let at = 0; at < flat.length;) {
+  let end = 0;
+  for (const at of [...atoms.keys(), ...pairs.keys(), flat.length].sort((a, b) => a - b)) {
     const siblings = open[open.length - 1];
     const marker = pairs.get(at);
-    if (!marker) append(siblings, atoms.get(at) ?? { type: 'text', text: flat[at] });
+    append(siblings, { type: 'text', text: flat.slice(end, at) });
+    if (!marker) append(siblings, atoms.get(at) ?? { type: 'text', text: '' });
     else if (!marker.opens) open.pop();
     else {
       /** @type {MessageNode[]} */
@@ -261,7 +268,7 @@ function parseLine(line) {
       siblings.push({ type: STYLES[marker.marks].type, children });
       open.push(children);
     }
-    at += marker?.marks.length ?? 1;
+    end = at + (marker?.marks.length ?? 1);
   }
   return open[0];
 }
@@ -311,6 +318,8 @@ function pairsIn(line, atoms) {
         open = open.slice(0, depth);
       } else if (matchesAt(style.opens, line, index)) {
         open = [...open.filter(opener => opener.marks !== marks), { marks, at }];
+      } else if (depth >= 0) {
+        open.splice(depth, 1); // As in _a_b_: if one of them is no marker, the others are in doubt.
       }
       at += marks.length;
     }
