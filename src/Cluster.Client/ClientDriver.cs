@@ -272,6 +272,9 @@ internal sealed class ClientDriver : IAsyncDisposable
                 case ClientEffect.Rewind(var rewound):
                     _client.Raise(rewound);
                     break;
+                case ClientEffect.ProfilesChanged(var users):
+                    _client.RaiseProfilesChanged(users);
+                    break;
                 case ClientEffect.Typing(var typing):
                     _client.Raise(typing);
                     break;

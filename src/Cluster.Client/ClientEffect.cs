@@ -18,6 +18,8 @@ internal abstract record ClientEffect
 
     public sealed record Rewind(RoomRewound Room) : ClientEffect;
 
+    public sealed record ProfilesChanged(IReadOnlyList<string> Users) : ClientEffect;
+
     public sealed record Typing(RoomTyping Who) : ClientEffect;
 
     public sealed record RoomsChanged : ClientEffect;

@@ -186,6 +186,7 @@ internal sealed class ClientSession
             case "rooms": effects.Add(new ClientEffect.RoomsChanged()); break;
             case "read": effects.Add(new ClientEffect.ReadElsewhere(_frame.ToReadPosition())); break;
             case "presence": effects.Add(new ClientEffect.People(_frame.TakeStatuses())); break;
+            case "profiles": effects.Add(new ClientEffect.ProfilesChanged(_frame.Users)); break;
             case "spread": TakeSpread(); break;
         }
         _commands.Advance(effects);

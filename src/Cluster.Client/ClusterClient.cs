@@ -54,6 +54,11 @@ public sealed partial class ClusterClient : IAsyncDisposable
     /// </summary>
     public event Action<RoomRewound>? Rewound;
 
+    /// <summary>
+    /// Raised with the users whose profiles have changed since <see cref="UsersAsync"/> was asked about them. Ask again, also after a reconnect.
+    /// </summary>
+    public event Action<IReadOnlyList<string>>? ProfilesChanged;
+
     /// <summary>Raised when a user is typing in a room that this user has joined.</summary>
     public event Action<RoomTyping>? Typing;
 
@@ -147,6 +152,8 @@ public sealed partial class ClusterClient : IAsyncDisposable
     internal void Raise(RoomRewound rewound) => Rewound?.Invoke(rewound);
 
     internal void Raise(RoomSkipped skipped) => ItemsSkipped?.Invoke(skipped);
+
+    internal void RaiseProfilesChanged(IReadOnlyList<string> users) => ProfilesChanged?.Invoke(users);
 
     internal void Raise(RoomTyping typing) => Typing?.Invoke(typing);
 

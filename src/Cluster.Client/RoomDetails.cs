@@ -24,4 +24,7 @@ public sealed record RoomDetails
 
     /// <summary>The room's newest sequence number.</summary>
     public long Head { get; init; }
+
+    /// <summary>The user is an administrator of the room, and has an owner's permissions whatever their role.</summary>
+    public bool IsAdmin { get; init; }
 }

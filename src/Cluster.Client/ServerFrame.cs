@@ -26,6 +26,7 @@ internal sealed class ServerFrame
     private IReadOnlyList<string>? _blocked;
     private string? _behind;
     private bool _isPartial;
+    private bool _isAdmin;
     private string _title = "";
     private string _topic = "";
     private string _type = "";
@@ -38,6 +39,7 @@ internal sealed class ServerFrame
     public string Op { get; private set; } = "";
     public long Id { get; private set; }
     public long Seq { get; private set; }
+    public IReadOnlyList<string> Users { get; private set; } = [];
     public long Head { get; private set; }
 
     /// <summary>Null where the frame has none: 0 stands before the first item.</summary>
@@ -89,7 +91,16 @@ internal sealed class ServerFrame
         CommandKind.Presence => new PresenceReport(_online ?? [], _unknown ?? []),
         CommandKind.Watch => _unknown ?? [],
         CommandKind.Users => _profiles ?? [],
-        CommandKind.Info => new RoomDetails { Title = _title, Topic = _topic, Type = _type, Data = _data, Members = Members, Head = Head },
+        CommandKind.Info => new RoomDetails
+        {
+            Title = _title,
+            Topic = _topic,
+            Type = _type,
+            Data = _data,
+            Members = Members,
+            Head = Head,
+            IsAdmin = _isAdmin,
+        },
         CommandKind.GuestLink => Token,
         CommandKind.Renew => ExpiresIn,
         CommandKind.State => (_state ?? new ConferenceState()) with { Seq = Head },
@@ -149,6 +160,8 @@ internal sealed class ServerFrame
         _blocked = null;
         _behind = null;
         _isPartial = false;
+        _isAdmin = false;
+        Users = [];
         (_online, _people, _rooms, _found, _state) = (null, null, null, null, null);
         Id = Seq = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
         AfterMs = SpreadMs = -1;
@@ -195,6 +208,8 @@ internal sealed class ServerFrame
         else if (Is(ref json, "unknown"u8)) _unknown = RoomItemReader.ReadTexts(ref json);
         else if (Is(ref json, "profiles"u8)) ReadProfiles(ref json);
         else if (Is(ref json, "partial"u8)) _isPartial = json.GetBoolean();
+        else if (Is(ref json, "admin"u8)) _isAdmin = json.GetBoolean();
+        else if (Is(ref json, "users"u8)) Users = RoomItemReader.ReadTexts(ref json);
         else if (Is(ref json, "listed"u8)) _listed = ListedRoom.ReadAll(ref json);
         else if (Is(ref json, "behind"u8)) _behind = json.GetString();
         else if (Is(ref json, "blocked"u8)) _blocked = RoomItemReader.ReadTexts(ref json);
@@ -305,6 +320,8 @@ internal sealed class ServerFrame
                 if (Is(ref json, "user"u8)) profile = profile with { User = StringPool.Get(ref json) };
                 else if (Is(ref json, "displayName"u8)) profile = profile with { DisplayName = json.GetString() ?? "" };
                 else if (Is(ref json, "avatarUrl"u8)) profile = profile with { AvatarUrl = json.GetString() };
+                else if (Is(ref json, "locked"u8)) profile = profile with { IsLocked = json.GetBoolean() };
+                else if (Is(ref json, "ambiguous"u8)) profile = profile with { IsAmbiguous = json.GetBoolean() };
                 else json.Skip();
             }
             _profiles.Add(profile);

@@ -17,6 +17,7 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
     {
         system.ActorOf(Props.Create(() => new Closer(fronts)), CloserOn(node));
         system.ActorOf(Props.Create(() => new Rechecker(fronts)), RecheckerOn(node));
+        system.ActorOf(Props.Create(() => new ProfileNotifier(fronts)), ProfileNotifier.Name);
     }
 
     public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) =>
@@ -30,6 +31,14 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
 
     public Task<DisconnectResult> RecheckUserAsync(string user, CancellationToken cancel = default) =>
         OrderAsync(RecheckerOn(node), ChatNames.User(user), cancel);
+
+    public void NotifyProfileChanged(string user)
+    {
+        user = ChatNames.User(user);
+        if (node.Membership is not { Joined.IsCompleted: true } membership) return;
+        foreach (var member in membership.Snapshot.Members.Where(node.IsParticipant))
+            node.System!.ActorSelection($"{member.Address}/user/{ProfileNotifier.Name}").Tell(user, ActorRefs.NoSender);
+    }
 
     /// <summary>In the application's own cluster the short name may be taken.</summary>
     private static string CloserOn(NodeState node) => node.OwnsCluster ? "sessions" : "actorcluster-sessions";

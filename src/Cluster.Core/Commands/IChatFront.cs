@@ -11,4 +11,7 @@ internal interface IChatFront
 
     /// <summary>Asks the policy again about a user's subscriptions, and returns how many have ended.</summary>
     Task<int> RecheckAsync(string user);
+
+    /// <summary>Tells the clients that have asked about some of these users to ask again.</summary>
+    void ProfilesChanged(IReadOnlySet<string> users);
 }

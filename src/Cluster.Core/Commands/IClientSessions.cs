@@ -31,6 +31,15 @@ public interface IClientSessions
     /// <param name="cancel">Stops the wait; subscriptions may still end.</param>
     Task<DisconnectResult> RecheckUserAsync(string user, CancellationToken cancel = default) =>
         throw new NotSupportedException($"{GetType().Name} does not implement {nameof(RecheckUserAsync)}.");
+
+    /// <summary>
+    /// Tells the WebSocket clients of all nodes that have asked for a user's profile to ask again. Call it after your directory has
+    /// changed. It returns at once, and an unreachable member or one that runs 0.2.1 misses it. By default it does nothing.
+    /// </summary>
+    /// <param name="user">The user's id.</param>
+    void NotifyProfileChanged(string user)
+    {
+    }
 }
 
 /// <summary>The result of a disconnect or a recheck.</summary>

@@ -30,6 +30,9 @@ public sealed record RoomInfo(string Room)
     public long Head { get; init; }
 
     internal string DataText { get; init; } = "";
+
+    /// <summary>The client that asked for it is an administrator of the room.</summary>
+    internal bool IsForAdmin { get; init; }
 }
 
 /// <summary>A member of a room.</summary>

@@ -76,6 +76,7 @@ internal static class RoomFrames
         CustomData.Write(w, "", room.DataText);
         w.WriteNumber("members", room.Members);
         w.WriteNumber("head", room.Head);
+        if (room.IsForAdmin) w.WriteBoolean("admin", true);
     }
 
     private static void WriteFound(Utf8JsonWriter w, IEnumerable<(string Room, RoomItem Item)> found)

@@ -102,6 +102,14 @@ internal static class ServerFrames
         w.WriteNumber("head", entry.Head);
     });
 
+    public static byte[] Profiles(IEnumerable<string> users) => Write(w =>
+    {
+        w.WriteString("op", "profiles");
+        w.WriteStartArray("users");
+        foreach (var user in users) w.WriteStringValue(user);
+        w.WriteEndArray();
+    });
+
     public static byte[] Ok(long id, Action<Utf8JsonWriter> fields) => Write(w =>
     {
         w.WriteString("op", "ok");

@@ -25,6 +25,8 @@ internal static class UserFrames
             w.WriteString("user", profile.Id);
             w.WriteString("displayName", profile.DisplayName);
             if (profile.AvatarUrl.Length > 0) w.WriteString("avatarUrl", profile.AvatarUrl);
+            if (profile.IsLocked) w.WriteBoolean("locked", true);
+            if (profile.IsAmbiguous) w.WriteBoolean("ambiguous", true);
             w.WriteEndObject();
         }
         w.WriteEndArray();

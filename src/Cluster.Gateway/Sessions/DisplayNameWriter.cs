@@ -1,10 +1,11 @@
 using System.Collections.Concurrent;
 using ActorCluster.Commands;
+using ActorCluster.Sessions;
 
 namespace ActorCluster.Gateway;
 
 /// <summary>Stores the display names with which users sign in, for other users to see. Thread-safe.</summary>
-internal sealed class DisplayNameWriter(IChatHost host, TimeProvider time)
+internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients, TimeProvider time)
 {
     private const int RememberedMax = 20_000;
     private static readonly TimeSpan s_rememberedFor = TimeSpan.FromMinutes(5);
@@ -25,7 +26,12 @@ internal sealed class DisplayNameWriter(IChatHost host, TimeProvider time)
 
     private async Task WriteAsync(string user, string name)
     {
-        if (!await host.Store.SetDisplayNameAsync(user, name).ConfigureAwait(false)) return;
+        if (await host.Store.DisplayNamesAsync([user]).ConfigureAwait(false) is not [var stored] || stored.Name != name)
+        {
+            if (!await host.Store.SetDisplayNameAsync(user, name).ConfigureAwait(false)) return;
+            clients?.NotifyProfileChanged(user);
+        }
+
         if (_written.Count >= RememberedMax) _written.Clear();
         _written[user] = (name, time.GetTimestamp());
     }

@@ -9,6 +9,7 @@ using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
+using ActorCluster.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -51,11 +52,12 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         Tokens = new SessionToken(() => node.Secrets);
         Options = options.Value;
         AccessTokens = new AccessTokens(services, Options);
-        DisplayNames = new DisplayNameWriter(host, _time);
+        DisplayNames = new DisplayNameWriter(host, services.GetService<IClientSessions>(), _time);
         host.UserErased += user =>
         {
             DisplayNames.Forget(user);
             foreach (var (session, _) in _sessions) session.Names.Erased(user);
+            ProfilesChanged(new HashSet<string> { user });
             foreach (var session in _byUser.Of(user)) session.EntityStreams?.EndAll(OpenKinds.NotAllowed);
         };
         Dispatcher = new CommandDispatcher(host)
@@ -216,6 +218,11 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         var ofRooms = subscribers.Select(subscriber => subscriber.RecheckAsync());
         var ofEntities = _byUser.Of(user).Select(session => session.EntityStreams?.RecheckAsync() ?? Task.FromResult(0));
         return (await Task.WhenAll(ofRooms.Concat(ofEntities)).ConfigureAwait(false)).Sum();
+    }
+
+    public void ProfilesChanged(IReadOnlySet<string> users)
+    {
+        foreach (var (session, _) in _sessions) session.Notifications.ProfilesChanged(users);
     }
 
     public async Task StopAsync(string reason)

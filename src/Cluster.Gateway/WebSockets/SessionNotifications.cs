@@ -15,6 +15,20 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
     /// <summary>The key of the one room whose typing the client shows; empty for none, and null for all.</summary>
     private volatile string? _focus;
 
+    /// <summary>Created by the first query for profiles.</summary>
+    private DescribedUsers? _described;
+
+    /// <summary>Called before the profiles are read, so that no change falls in between. A guest may not learn who exists.</summary>
+    public void NoteDescribed(IReadOnlyList<string> users)
+    {
+        if (session.Caller.Guest is null) LazyInitializer.EnsureInitialized(ref _described, () => new()).Add(users);
+    }
+
+    public void ProfilesChanged(IReadOnlySet<string> users)
+    {
+        if (Volatile.Read(ref _described)?.Take(users) is [_, ..] known) session.Writer.Send(ServerFrames.Profiles(known));
+    }
+
     public bool ShowsTypingIn(string key) => _focus is not { } focus || focus == key;
 
     /// <summary>It only keeps frames back, so nobody's permission is needed.</summary>

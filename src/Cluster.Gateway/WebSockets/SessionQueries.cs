@@ -33,6 +33,7 @@ internal static class SessionQueries
     private static Task<byte[]> QueryAsync(GatewaySession session, ClientFrame.Command command, QueryBinding query, Request request)
     {
         if (request is ReadUpToRequest read) request = read with { Origin = session };
+        if (request is UsersRequest asked && asked.Validate(session.Caller) is null) session.Notifications.NoteDescribed(asked.Ids);
         return query.AnswerAsync(request, new QueryContext(session.Gateway.Dispatcher, session.Caller, command));
     }
 

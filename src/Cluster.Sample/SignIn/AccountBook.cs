@@ -49,12 +49,26 @@ internal sealed class AccountBook(SampleStore store, TimeProvider time)
     public void SetDisplayName(string name, string displayName)
     {
         using var db = store.Open();
+        db.Begin();
         db.Run(
             """
             INSERT INTO sample_profile VALUES(@name, @shown, @folded, 0)
             ON CONFLICT (name) DO UPDATE SET display_name = excluded.display_name, folded = excluded.folded
             """,
             ("name", name), ("shown", displayName), ("folded", TextFold.Of(displayName)));
+        db.Run(NameLooks.Set(store.Address, name, displayName));
+        db.Commit();
+    }
+
+    /// <summary>The account and one of its namesakes. If it has several, they stay ambiguous without it.</summary>
+    public List<string> WithNamesake(string name)
+    {
+        using var db = store.Open();
+        var namesake = db.Read(
+            row => row.GetString(0),
+            $"SELECT coalesce(({NameLooks.Namesakes(store.Address)} LIMIT 1), a.name) FROM sample_account a WHERE a.name = @name",
+            ("name", name));
+        return [.. namesake.Union([name])];
     }
 
     public void SetLocked(string name, bool isLocked) => EndingSessions(
@@ -67,6 +81,7 @@ internal sealed class AccountBook(SampleStore store, TimeProvider time)
         name,
         "DELETE FROM sample_account WHERE name = @name",
         "DELETE FROM sample_profile WHERE name = @name",
+        "DELETE FROM sample_look WHERE name = @name",
         "DELETE FROM sample_device WHERE id IN (SELECT id FROM sample_session WHERE name = @name)",
         "UPDATE sample_credential SET credential = '' WHERE name = @name");
 

@@ -11,6 +11,7 @@ internal sealed class AccountDirectory(SampleStore store, AccountBook book, IPre
 {
     private readonly string _accounts = store.Address.Table("sample_account");
     private readonly string _profiles = store.Address.Table("sample_profile");
+    private readonly string _namesakes = NameLooks.Namesakes(store.Address);
 
     public async ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel)
     {
@@ -46,8 +47,14 @@ internal sealed class AccountDirectory(SampleStore store, AccountBook book, IPre
 
     private Task<List<UserProfile>> ProfilesAsync(string where, params (string Name, object Value)[] values) => store.Reader.ReadAsync(
         new StoreStatement(
-            $"SELECT a.name, coalesce(nullif(p.display_name, ''), a.name) FROM {_accounts} a LEFT JOIN {_profiles} p ON p.name = a.name WHERE {where}", values),
-        row => new UserProfile(row.GetString(0), row.GetString(1)));
+            $"""
+            SELECT a.name, coalesce(nullif(p.display_name, ''), a.name), coalesce(p.is_locked, 0),
+                CASE WHEN EXISTS({_namesakes}) THEN 1 ELSE 0 END
+            FROM {_accounts} a LEFT JOIN {_profiles} p ON p.name = a.name
+            WHERE {where}
+            """,
+            values),
+        row => new UserProfile(row.GetString(0), row.GetString(1)) { IsLocked = row.GetInt32(2) != 0, IsAmbiguous = row.GetInt32(3) != 0 });
 
     private Task<List<string>> NamesAsync(string sql, params (string Name, object Value)[] values) =>
         store.Reader.ReadAsync(new StoreStatement(sql, values), row => row.GetString(0));

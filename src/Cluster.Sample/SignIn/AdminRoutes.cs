@@ -1,12 +1,13 @@
 using System.Security.Claims;
 using ActorCluster.Commands;
 using ActorCluster.Rooms;
+using ActorCluster.Sessions;
 using static Microsoft.AspNetCore.Http.StatusCodes;
 
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>The list of accounts, and what admins do with them.</summary>
-internal sealed class AdminRoutes(AccountGate gate, AccountDesk desk, AccountBook book, ILogger<AdminRoutes> log)
+internal sealed class AdminRoutes(AccountGate gate, AccountDesk desk, AccountBook book, IClientSessions clients, ILogger<AdminRoutes> log)
 {
     private const int FindCharactersMax = 100;
 
@@ -37,9 +38,11 @@ internal sealed class AdminRoutes(AccountGate gate, AccountDesk desk, AccountBoo
         var admin = context.User.Identity!.Name!;
         if (name == admin && SessionCheck.SessionOf(context.User) is not null)
             return new(Status409Conflict, "OwnAccount", "Admins cannot do this to their own account. Ask another admin.");
+        var shownDifferently = action is "lock" or "unlock" ? [name] : action is "delete" ? book.WithNamesake(name) : [];
         if (Act(action, account, order.Password) is { } refusal) return refusal;
         if (action == "delete" && account.DisplayName.Length > 0 && context.RequestServices.GetService<IChatHost>() is { } host)
             await host.Store.SetDisplayNameAsync(name, name);
+        shownDifferently.ForEach(clients.NotifyProfileChanged);
         log.AccountChanged(admin, action, name);
         await Results.Json(book.Find(name) ?? account, AccountJson.Default.AccountView).ExecuteAsync(context);
         return null;

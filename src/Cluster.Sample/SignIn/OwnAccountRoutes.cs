@@ -1,10 +1,12 @@
 using ActorCluster.Commands;
 using ActorCluster.Rooms;
+using ActorCluster.Sessions;
 
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>What users see and change of their own accounts. Each route answers with the account as it is afterwards.</summary>
-internal sealed class OwnAccountRoutes(AccountGate gate, AccountDesk desk, Accounts accounts, AccountBook book, SessionTable sessions, ProxySignIn proxy)
+internal sealed class OwnAccountRoutes(
+    AccountGate gate, AccountDesk desk, Accounts accounts, AccountBook book, SessionTable sessions, ProxySignIn proxy, IClientSessions clients)
 {
     private const int DisplayNameCharactersMax = 100;
 
@@ -35,7 +37,9 @@ internal sealed class OwnAccountRoutes(AccountGate gate, AccountDesk desk, Accou
             return new(StatusCodes.Status400BadRequest, "BadDisplayName", $"Give a displayName of at most {DisplayNameCharactersMax} characters.");
         var name = Composition.Compose(DisplayNames.Clean(given));
         if (accounts.Find(name) is { } other && other.Name != account.Name) return Refusal.Taken(name);
+        var former = book.WithNamesake(account.Name);
         book.SetDisplayName(account.Name, name);
+        foreach (var user in former.Union(book.WithNamesake(account.Name))) clients.NotifyProfileChanged(user);
 
         // The library counts mentions of display names.
         var host = context.RequestServices.GetService<IChatHost>();

@@ -17,6 +17,8 @@ internal sealed class SampleSession(StoreSession db, Action closed) : IDisposabl
     /// <returns>How many rows it changed.</returns>
     public int Run(string sql, params (string Name, object? Value)[] values) => Wait(db.RunAsync(sql, values));
 
+    public void Run(StoreStatement statement) => Run(statement.Sql, statement.Values!);
+
     public List<T> Read<T>(Func<DbDataReader, T> row, string sql, params (string Name, object? Value)[] values) => Wait(db.ReadAsync(row, sql, values));
 
     public void Dispose()

@@ -18,6 +18,7 @@ internal sealed class SampleStore(StoreAddress store)
         ]),
         new("sample", 2, _ => SessionTable.Statements),
         new("sample", 3, _ => [AccountBook.Table, SessionTable.Devices]),
+        new("sample", 4, _ => [NameLooks.Table]),
     ];
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);

@@ -127,6 +127,22 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_new_display_name_is_announced_on_other_nodes_to_those_who_have_asked()
+    {
+        await using var asker = await app.BrowserAsync(app.Token("Asker"), node: 1);
+        await using var other = await app.BrowserAsync(app.Token("Bystander"), node: 1);
+        await asker.AskAsync(1, """ "cmd":"users","users":["renamed","Asker"] """);
+        await other.AskAsync(1, """ "cmd":"users","users":["Asker"] """);
+
+        await using var renamed = await app.BrowserAsync(app.Token("Renamed", null, new Claim("name", "Rita New")));
+
+        Assert.Equal("""["Renamed"]""", (await asker.NextAsync("profiles"))["users"]!.ToJsonString());
+        Assert.Equal("Rita New", (string?)(await asker.AskAsync(2, """ "cmd":"users","users":["Renamed"] """))["profiles"]![0]!["displayName"]);
+        await other.SendAsync("""{"op":"cmd","id":2,"cmd":"ping"}""");
+        await other.NextAsync("ok");
+    }
+
+    [Fact]
     public async Task Users_are_described_by_the_directory_or_else_by_their_last_sign_in()
     {
         await using var jon = await app.BrowserAsync(app.Token("Jon", null, new Claim("name", " <b>Jon</b>\nDoe ")));

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorCluster.Client;
 using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.SignIn;
@@ -32,6 +33,44 @@ public sealed class AccountDirectoryTests : IAsyncDisposable
         Assert.Equal("Ren\u00e9", (string?)(await CallAsync(lena, "GET /api/chat/users?users=r.%20muller"))["profiles"]![0]!["user"]);
         await CallAsync(lena, "POST /account/display-name", """{"displayName":"R. Müller"}""");
         Assert.Empty((await CallAsync(lena, "GET /api/chat/users?users=r.%20muller"))["profiles"]!.AsArray());
+
+        await SeeChangesAsync(local);
+        await ModerateAsync();
+    }
+
+    private async Task SeeChangesAsync(Browser local)
+    {
+        await using var ann = await ConnectAsync("ann");
+        var changed = new TaskCompletionSource<IReadOnlyList<string>>(TaskCreationOptions.RunContinuationsAsynchronously);
+        ann.ProfilesChanged += users => changed.TrySetResult(users);
+        Assert.Equal(new("Lena", "R. Müller") { IsAmbiguous = true }, Assert.Single(await ann.UsersAsync(["Lena"])));
+
+        await CallAsync(local, "POST /account/users/lock?user=operator", """{"name":"Lena"}""");
+
+        Assert.Equal(["Lena"], await changed.Task.WaitAsync(TimeSpan.FromSeconds(30)));
+        Assert.True(Assert.Single(await ann.UsersAsync(["Lena"])).IsLocked);
+    }
+
+    private async Task ModerateAsync()
+    {
+        await using var owner = await ConnectAsync("olga");
+        await using var admin = await ConnectAsync("operator");
+        await owner.JoinAsync("yard");
+        var spam = await owner.SayAsync("yard", "spam");
+        await admin.JoinAsync("yard");
+
+        Assert.Equal((false, true), ((await owner.InfoAsync("yard")).IsAdmin, (await admin.InfoAsync("yard")).IsAdmin));
+        await admin.PinMessageAsync("yard", spam);
+        await admin.DeleteAsync("yard", spam);
+        await admin.DoAsync("yard", "ban", "olga");
+        Assert.Equal(ErrorCodes.Removed, (await Assert.ThrowsAsync<CommandRefusedException>(() => owner.JoinAsync("yard"))).Code);
+    }
+
+    private async Task<ClusterClient> ConnectAsync(string user)
+    {
+        var client = new ClusterClient(new ClusterClientOptions { Hosts = [_cluster[0].Clients], User = user });
+        await client.ConnectAsync();
+        return client;
     }
 
     private async Task<JsonNode> CallAsync(Browser browser, string route, string? body = null)

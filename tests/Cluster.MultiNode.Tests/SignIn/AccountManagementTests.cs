@@ -1,4 +1,5 @@
 using System.Net;
+using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorCluster.MultiNode.Tests.Nodes;
@@ -30,6 +31,7 @@ public sealed class AccountManagementTests
         await RenameAsync(server, admin);
         await LockAndResetAsync(server, admin);
         await ChangeRoleAndDeleteAsync(server, admin);
+        await TellApartAsync(server, admin);
         await PageAsync(server, admin);
     }
 
@@ -119,6 +121,38 @@ public sealed class AccountManagementTests
 
         await AskAsync(admin, server, "users/delete", new() { ["name"] = "Max" });
         Assert.Empty(NamesOf(await AskAsync(admin, server, "users?find=max")));
+    }
+
+    private static async Task TellApartAsync(SignInServer server, Browser admin)
+    {
+        var directory = new AccountDirectory(server.Get<SampleStore>(), server.Get<AccountBook>(), null!, server.Get<SignInOptions>());
+        using var bob = await SignedInAsync(server, "register", "bob");
+        server.Get<Accounts>().Add(new Account("kim", "no hash", IsAdmin: false));
+        server.Get<AccountBook>().SetDisplayName("kim", "Kim Lee");
+        server.TakeChangedProfiles();
+
+        await RenameBobAsync("\u041aim  Lee");
+        await AssertAsync(ambiguous: "bob kim", locked: "", changed: "bob kim");
+        await AskAsync(admin, server, "users/lock", new() { ["name"] = "kim" });
+        await AssertAsync(ambiguous: "bob kim", locked: "kim", changed: "kim");
+        await RenameBobAsync("");
+        await AssertAsync(ambiguous: "", locked: "kim", changed: "bob kim");
+
+        await RenameBobAsync("Kai");
+        server.Get<Accounts>().Add(new Account("kai", "no hash", IsAdmin: false));
+        await AssertAsync(ambiguous: "bob kai", locked: "kim", changed: "bob");
+        await AskAsync(admin, server, "users/delete", new() { ["name"] = "bob" });
+        await AssertAsync(ambiguous: "", locked: "kim", changed: "bob kai");
+
+        Task RenameBobAsync(string name) => AskAsync(bob, server, "display-name", new() { ["displayName"] = name });
+
+        async Task AssertAsync(string ambiguous, string locked, string changed)
+        {
+            var profiles = await directory.DescribeAsync(new ClaimsPrincipal(), ["bob", "kai", "kim"], default);
+            Assert.Equal(ambiguous, string.Join(' ', profiles.Where(one => one.IsAmbiguous).Select(one => one.Id).Order()));
+            Assert.Equal(locked, string.Join(' ', profiles.Where(one => one.IsLocked).Select(one => one.Id)));
+            Assert.Equal(changed, string.Join(' ', server.TakeChangedProfiles()));
+        }
     }
 
     private static async Task PageAsync(SignInServer server, Browser admin)

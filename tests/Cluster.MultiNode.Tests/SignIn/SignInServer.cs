@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorCluster.Gateway;
 using ActorCluster.Hosting;
 using ActorCluster.MultiNode.Tests.Nodes;
@@ -63,8 +64,21 @@ internal sealed class SignInServer : IAsyncDisposable
         await _app.DisposeAsync();
     }
 
+    /// <summary>The users whose profiles were reported as changed since the last call.</summary>
+    public List<string> TakeChangedProfiles()
+    {
+        var changed = ((NoConnections)Get<IClientSessions>()).Changed;
+        List<string> users = [.. changed.Order(StringComparer.Ordinal)];
+        changed.Clear();
+        return users;
+    }
+
     private sealed class NoConnections : IClientSessions
     {
+        public ConcurrentQueue<string> Changed { get; } = [];
+
+        public void NotifyProfileChanged(string user) => Changed.Enqueue(user);
+
         public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) => Task.FromResult(new DisconnectResult(0, []));
 
         public Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default) =>

@@ -11,7 +11,7 @@ internal sealed record RoomInfoRequest(string Room) : Request<RoomInfo?>(Room)
     {
         if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied) return denied;
         return await context.Host.Store.DescribeAsync(Room!).ConfigureAwait(false) is { } found
-            ? Result.Of(found is [var room] ? room : null)
+            ? Result.Of(found is [var room] ? room with { IsForAdmin = context.Caller.IsAdmin } : null)
             : Rejections.DatabaseUnavailable();
     }
 }

@@ -34,4 +34,10 @@ public sealed record UserProfile(string Id, string DisplayName)
 {
     /// <summary>The address of a picture, at most 1,000 characters; empty for none.</summary>
     public string AvatarUrl { get; init; } = "";
+
+    /// <summary>The user cannot sign in at present. Clients may show that; messages to the user are still accepted.</summary>
+    public bool IsLocked { get; init; }
+
+    /// <summary>Another user's name looks the same, so clients should show the id too.</summary>
+    public bool IsAmbiguous { get; init; }
 }

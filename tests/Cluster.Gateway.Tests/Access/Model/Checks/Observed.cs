@@ -14,6 +14,7 @@ internal static class Observed
         {
             "history" => Each(body, "items", item => Item(label, item)),
             "search" or "mentions" or "pinnedMessages" => Each(body, "found", found => Item(labelOf(found), found["item"]!)),
+            "info" when body["admin"] is not null => Info(label, body).Append($"{label} is administered"),
             "info" => Info(label, body),
             "directory" => Each(body, "listed", room => Info(labelOf(room), room)),
             "allRooms" => Each(body, "rooms", room => Info(labelOf(room), room)),

@@ -22,6 +22,7 @@ internal sealed class Queries(World world, Call call)
         "search" => Room.ReadsFrom(User) is not null ? Search(Room) : call.IsTrusted ? new Facts() : "NotInRoom",
         "mentions" => All(OwnChats.Where(room => world.Policy.Allows(call, room, "Read")).Select(Mentions)),
         "pinnedMessages" => FirstReadable is { } first ? Items(Room, first, ((ChatModel)Room).Pinned.Contains) : "NotInRoom",
+        "info" when MayDescribe && call.IsAdmin => Info((ChatModel)Room, withData: true).Require($"{Room.Label} is administered"),
         "info" => MayDescribe ? Info((ChatModel)Room, withData: true) : "NotInRoom",
         "members" => MayDescribe ? Members() : "NotInRoom",
         "state" => State((ConferenceModel)Room),
