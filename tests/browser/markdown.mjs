@@ -104,10 +104,8 @@ await runCases({
       '+', '12345678. Wrong id', '2. two', '5~7U × 100~200倍', 'set_gbb_flags.sh 0x489',
       '_foo_bar_', '#undef _real_', '2 *3* 4', 'a *3 and 4* 2', 'a *(b+c)* d', 'x **a**/**b**', '_config_.yml or a/_x_',
     ];
-    const line = () => pick([
-      () => pick(CODE),
-      () => `${pick(['', '- ', '+ ', '* ', '> ', `${below(40)}. `, `${below(40)}) `])}${below(100)} ${some(4, () => pick([sum, path])(), ' ')}`,
-    ])();
+    const start = () => pick(['', '- ', '+ ', '* ', '> ', `${below(40)}. `, `${below(40)}) `]) + below(100);
+    const line = () => below(2) === 0 ? pick(CODE) : `${start()} ${some(4, () => pick([sum, path])(), ' ')}`;
     for (const text of [...typed, ...CODE, ...Array.from({ length: ROUNDS }, () => some(4, line, '\n'))]) assert.equal(shown(text), text);
   },
 
