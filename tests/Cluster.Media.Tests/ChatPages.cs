@@ -29,6 +29,7 @@ internal static class ChatPages
             await ChatByKeyboard.RunAsync(browser);
             await SpellAsync(browser, bob);
             await SignInAsync(browser);
+            await BenchPages.RunAsync(browser);
 
             await bob.ChooseAsync("lobby");
             await nodes[0].KillAsync();

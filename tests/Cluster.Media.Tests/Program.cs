@@ -7,7 +7,7 @@ using ActorCluster.Tests.Shared;
 // "call docs/images" photographs the conference for the docs; "chat" and "centre" do so with their pages.
 return args switch
 {
-    ["meeting" or "pages" or "call" or "browsers" or "simulcast" or "chat" or "everyday" or "sign-in" or "centre", ..] when !OwnNetwork.IsHere =>
+    ["meeting" or "pages" or "call" or "browsers" or "simulcast" or "chat" or "bench" or "everyday" or "sign-in" or "centre", ..] when !OwnNetwork.IsHere =>
         await OwnNetwork.PrintAsync(args),
     ["meeting"] => await Meeting.RunAsync(),
     ["pages"] => await Pages.RunAsync(),
@@ -15,6 +15,7 @@ return args switch
     ["browsers"] => await TwoBrowsers.RunAsync(),
     ["simulcast"] => await Simulcast.RunAsync(),
     ["chat", .. var folder] => await ChatPages.RunAsync(folder.FirstOrDefault()),
+    ["bench"] => await BenchPages.RunAloneAsync(),
     ["everyday"] => await EverydayPages.RunAsync(),
     ["centre", .. var folder] => await CentrePages.RunAsync(folder.FirstOrDefault()),
     ["sign-in"] => await SignInPages.RunAsync(),

@@ -17,6 +17,7 @@ internal sealed class Device : IDisposable
     private ClientWebSocket? _socket;
     private volatile bool _isDisposed;
     private volatile bool _staysOnItsNode;
+    private bool _hasFailedOver;
     private long _listedAt;
     private long _streamedAt;
 
@@ -82,11 +83,11 @@ internal sealed class Device : IDisposable
 
     private async Task RunAsync()
     {
-        for (var failsOver = false; !_isDisposed;)
+        while (!_isDisposed)
         {
             try
             {
-                await ServeAsync(failsOver).ConfigureAwait(false);
+                await ServeAsync().ConfigureAwait(false);
             }
             catch (Exception cause)
             {
@@ -99,16 +100,17 @@ internal sealed class Device : IDisposable
 
             Use(page => page.Disconnected());
             _outgoing?.Writer.TryComplete();
-            failsOver = !_staysOnItsNode;
+            var failsOver = !_staysOnItsNode;
             _staysOnItsNode = false;
             if (!failsOver) continue;
             _listedAt = _streamedAt = 0;
+            _hasFailedOver = true;
             Node = (Node + 1 + Random.Shared.Next(_nodes.Count - 1)) % _nodes.Count;
             await Task.Delay(Random.Shared.Next(_page.SpreadMs + 1)).ConfigureAwait(false);
         }
     }
 
-    private async Task ServeAsync(bool failsOver)
+    private async Task ServeAsync()
     {
         using var socket = _socket = new ClientWebSocket();
         await socket.ConnectAsync(new Uri($"ws://{_nodes[Node].Authority}/ws?user={_user}"), default).ConfigureAwait(false);
@@ -118,10 +120,11 @@ internal sealed class Device : IDisposable
         {
             _outgoing = outgoing;
             page.Connected();
-            if (failsOver) page.ConfirmOpenRoom(() => _streamedAt = Stopwatch.GetTimestamp());
+            if (_hasFailedOver) page.ConfirmOpenRoom(() => _streamedAt = Stopwatch.GetTimestamp());
+            _hasFailedOver = false;
         });
 
-        Action listed = () => _listedAt = Stopwatch.GetTimestamp();
+        Action listed = () => _listedAt = _listedAt > 0 ? _listedAt : Stopwatch.GetTimestamp();
         var buffer = new byte[4_096];
         for (var length = 0; ;)
         {

@@ -165,6 +165,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         List(listed);
         Watch();
         Focus();
+        if (kind == PageKind.Present) _named.Clear();
+        Draw();
     }
 
     private void TakeList(JsonElement list)

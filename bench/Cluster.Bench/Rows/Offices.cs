@@ -122,7 +122,7 @@ internal static class Offices
             {
                 if (look % 10 == 0) Tell(options, $"{away} pages are away after {Stopwatch.GetElapsedTime(killed).TotalSeconds:0.0} s");
                 if (Stopwatch.GetElapsedTime(killed) > s_returnLimit)
-                    throw new TimeoutException($"Some pages were not back within {s_returnLimit.TotalSeconds} s.");
+                    throw new TimeoutException($"{away} pages were not back within {s_returnLimit.TotalSeconds} s.");
                 await Task.Delay(100).ConfigureAwait(false);
             }
 
