@@ -50,23 +50,41 @@ internal sealed class Audience : IDisposable
         _isFlooding = false;
     });
 
-    /// <summary>So many deliveries a second, whether the servers keep up or not.</summary>
-    public Task<Turn> PaceAsync(double deliveries, double seconds, int[] servers) => MeasureAsync(servers, () => Task.Factory.StartNew(() =>
+    /// <summary>So many deliveries a second, whether the servers keep up or not. Latency counts from when a message was due.</summary>
+    /// <param name="deliveries">A second.</param>
+    /// <param name="seconds">For how long.</param>
+    /// <param name="servers">Processes whose CPU time counts.</param>
+    /// <param name="senders">Threads that send. On busy cores one gets too little time, and its own delay counts as latency.</param>
+    public async Task<Turn> PaceAsync(double deliveries, double seconds, int[] servers, int senders = 1)
     {
-        var started = Stopwatch.GetTimestamp();
-        // The clock is read for each message: a sender that has fallen behind must still end on time.
-        for (var said = 0; Stopwatch.GetElapsedTime(started).TotalSeconds is var passed && passed < seconds;)
+        var delays = Enumerable.Range(0, senders).Select(_ => new Latencies()).ToList();
+        var turn = await MeasureAsync(servers, () =>
         {
-            var due = said * (double)Members / deliveries;
-            if (due > passed)
+            var started = Stopwatch.GetTimestamp();
+            return Task.WhenAll(Enumerable.Range(0, senders).Select(
+                sender => Task.Factory.StartNew(() => Send(sender, started), TaskCreationOptions.LongRunning)));
+        }).ConfigureAwait(false);
+        return turn with { SenderDelayUs = Latencies.Percentile(delays, 0.5) };
+
+        void Send(int sender, long started)
+        {
+            var own = _members.Where((_, number) => number % senders == sender).ToList();
+
+            // The clock is read for each message: a sender that has fallen behind must still end on time.
+            for (var said = 0; Stopwatch.GetElapsedTime(started).TotalSeconds is var passed && passed < seconds;)
             {
-                Thread.Sleep(1); // Timers are too coarse: they would send in bursts.
-                continue;
+                var due = ((said * (double)senders) + sender) * Members / deliveries;
+                if (due > passed)
+                {
+                    Thread.Sleep(1); // Timers are too coarse: they would send in bursts.
+                    continue;
+                }
+
+                delays[sender].Add((long)((passed - due) * Stopwatch.Frequency));
+                own[said++ % own.Count].SayAsync(started + (long)(due * Stopwatch.Frequency)).AsTask().Wait();
             }
-            _members[Interlocked.Read(ref _said) % _members.Length].SayAsync(started + (long)(due * Stopwatch.Frequency)).AsTask().Wait();
-            said++;
         }
-    }, TaskCreationOptions.LongRunning));
+    }
 
     public void Dispose()
     {
@@ -106,6 +124,9 @@ internal sealed class Audience : IDisposable
         public double DeliveriesPerFrame { get; init; }
 
         public long Said { get; init; }
+
+        /// <summary>The median time by which a paced message left later than it was due. It is a part of the latency.</summary>
+        public double SenderDelayUs { get; init; }
 
         /// <summary>Messages that were rejected as <c>Busy</c>, with a time to wait.</summary>
         public long Busy { get; init; }

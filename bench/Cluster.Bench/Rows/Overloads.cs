@@ -15,6 +15,9 @@ internal static class Overloads
     private const double LookSeconds = 0.5;
     private const int LooksMax = 60;
 
+    /// <summary>One thread falls behind beside busy servers, by half a minute in five minutes.</summary>
+    private const int Senders = 3;
+
     public static async Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
     {
         using var server = options.Postgres ? PostgresServer.Durable() : null;
@@ -29,7 +32,7 @@ internal static class Overloads
 
         var memory = new List<double> { Megabytes() };
         var began = Stopwatch.GetTimestamp();
-        var loading = crowd.PaceAsync(2 * carried, options.Seconds, []);
+        var loading = crowd.PaceAsync(2 * carried, options.Seconds, [], Senders);
         while (await Task.WhenAny(loading, Task.Delay(500)).ConfigureAwait(false) != loading) memory.Add(Megabytes());
         var load = await loading.ConfigureAwait(false);
         var drained = Stopwatch.GetElapsedTime(began).TotalSeconds - options.Seconds;
@@ -48,6 +51,7 @@ internal static class Overloads
                 ["drained_ms"] = 1_000 * drained,
                 ["carried"] = carried / Shape.Small.Members,
                 ["offered"] = load.Said / options.Seconds,
+                ["sender_delay_us"] = load.SenderDelayUs,
                 ["delivered"] = load.Window.Rate / Shape.Small.Members,
                 ["busy"] = load.Busy,
                 ["other_errors"] = load.Failed,
