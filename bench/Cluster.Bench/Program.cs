@@ -24,6 +24,7 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["backplane-groups"] = Memberships.RunAsync,
     ["ask-remote"] = Asks.RunAsync,
     ["idle-client"] = IdleClients.RunAsync,
+    ["idle-node"] = IdleNodes.RunAsync,
     ["failover"] = Outages.FailoverAsync,
     ["failover-postgres"] = Outages.FailoverPostgresAsync,
     ["failover-frozen"] = Outages.FailoverFrozenAsync,
@@ -82,6 +83,7 @@ catch (ArgumentException wrong)
     return 2;
 }
 
+if (options.Server is { } server) Servers.Sample = server;
 foreach (var (name, run) in rows)
 {
     if (options.Name != "all" && options.Name != name) continue;

@@ -14,7 +14,8 @@ internal sealed class Servers : IAsyncDisposable
 
     private Servers(NodeSet nodes, Speakers speakers, string? postgres) => (Nodes, Speakers, _postgres) = (nodes, speakers, postgres);
 
-    public static string Sample { get; } = Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll");
+    /// <summary>The server that the rows start.</summary>
+    public static string Sample { get; set; } = Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll");
 
     public NodeSet Nodes { get; }
 

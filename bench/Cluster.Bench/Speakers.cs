@@ -13,6 +13,7 @@ internal sealed class Speakers : IAsyncDisposable
     private readonly Speaker[] _speakers;
     private Speaker[] _counted;
     private Task _talking = Task.CompletedTask;
+    private bool _isDisposed;
 
     private Speakers(Speaker[] speakers) => _speakers = _counted = speakers;
 
@@ -65,8 +66,11 @@ internal sealed class Speakers : IAsyncDisposable
     public long Lost(IReadOnlyDictionary<string, RoomJournal> journals) =>
         _speakers.Sum(s => journals.TryGetValue(s.Room, out var journal) ? Math.Abs(journal.Messages - s.Said) + journal.Gaps + journal.RepeatedCommands : s.Said);
 
+    /// <summary>Disconnects them. A second call does nothing.</summary>
     public async ValueTask DisposeAsync()
     {
+        if (_isDisposed) return;
+        _isDisposed = true;
         await _enough.CancelAsync().ConfigureAwait(false);
         foreach (var speaker in _speakers) await speaker.DisposeAsync().ConfigureAwait(false);
         await _talking.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
