@@ -32,6 +32,7 @@ internal static class EverydayPages
             await TypeJapaneseAsync(ann);
             await FollowThreadAsync(ann, bob);
             await LinkAsync(browser, ann);
+            await ModerateAsync(browser, ann);
             await CallAndBlockAsync(ann, bob);
             await AccountPages.RunAsync(browser, ann);
         });
@@ -162,6 +163,22 @@ internal static class EverydayPages
         await kim.ReadsAsync("#notice", "no such room");
         await kim.Context.CloseAsync();
         Console.WriteLine("a link leads to its message, also through the sign-in");
+    }
+
+    private static async Task ModerateAsync(IBrowser browser, IPage ann)
+    {
+        var admin = await browser.OpenChatAsync(0, "operator");
+        await admin.JoinAsync("projekt-x");
+        await admin.DoAsync("Something else", "Delete", "Confirm delete");
+        await admin.DoAsync("Which day?", "More", "Pin");
+        await admin.ClickAsync("#more");
+        await Expect(admin.Locator("#naming")).ToBeVisibleAsync();
+        await admin.Context.CloseAsync();
+        await ann.ChooseAsync("projekt-x");
+        await ann.GetByText("1 pinned message").ClickAsync();
+        await Expect(ann.Locator("#log .panel .text")).ToHaveTextAsync("Which day?");
+        await Expect(ann.Line("Something else")).ToHaveCountAsync(0);
+        Console.WriteLine("an admin moderates a room in which they have no role");
     }
 
     private static async Task CallAndBlockAsync(IPage ann, ClusterClient bob)
