@@ -162,7 +162,7 @@ public sealed partial class ClusterClient
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
     public Task TypingAsync(string room, CancellationToken cancel = default) => RunAsync(CommandKind.Typing, Named(room), default, cancel);
 
-    /// <summary>Limits <see cref="Typing"/> to one room, which spares the server a frame for each other one. Repeat it after a reconnect.</summary>
+    /// <summary>Limits <see cref="Typing"/> to one room, which spares the server work. Repeat it after a reconnect.</summary>
     /// <param name="room">The room on screen; null for none.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException"><see cref="ErrorCodes.BadCommand"/> from a server before 0.3.0.</exception>

@@ -26,7 +26,9 @@ internal sealed class OfficeCluster : IAsyncDisposable
     public async Task StartAsync(Floor floor, int unread)
     {
         await Nodes.StartAllAsync(default).ConfigureAwait(false);
-        var store = _postgres is null ? StoreLocation.OfFile(Nodes.StoreFile) : new StoreAddress(true, _postgres.ConnectionString, "actorcluster");
+        var store = _postgres is null
+            ? StoreLocation.OfFile(Nodes.StoreFile)
+            : new StoreAddress(true, _postgres.ConnectionString, "actorcluster");
         await UnreadHistory.WriteAsync(store, floor, unread).ConfigureAwait(false);
         _postgres?.Execute($"ANALYZE {store.Table(JournalSchema.Journal)}, {store.Table(RoomSchema.Members)}");
         await RestAsync().ConfigureAwait(false);

@@ -13,11 +13,13 @@ internal static class Offices
     private static readonly TimeSpan s_returnLimit = TimeSpan.FromSeconds(60);
 
     public static Task<Figure> DayAsync(BenchOptions options, TempFolder folder) => RunAsync(
-        "office", options, folder, new Plan(Floor.Mixed(options.Users ?? 2_000), options.Nodes, options.Unread ?? 10, Rate: 100, MovesAround: true));
+        "office", options, folder,
+        new Plan(Floor.Mixed(options.Users ?? 2_000), options.Nodes, options.Unread ?? 10, Rate: 100, MovesAround: true));
 
     /// <summary>One node, on which everybody looks at the same busy room.</summary>
     public static Task<Figure> OneRoomAsync(BenchOptions options, TempFolder folder) => RunAsync(
-        "office-room", options, folder, new Plan(Floor.Shared(options.Users ?? 200), Nodes: 1, options.Unread ?? 90, Rate: 10, MovesAround: false));
+        "office-room", options, folder,
+        new Plan(Floor.Shared(options.Users ?? 200), Nodes: 1, options.Unread ?? 90, Rate: 10, MovesAround: false));
 
     private static async Task<Figure> RunAsync(string name, BenchOptions options, TempFolder folder, Plan plan)
     {

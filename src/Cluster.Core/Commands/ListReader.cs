@@ -96,7 +96,8 @@ internal sealed class ListReader(Func<string, ListPart, Task<IReadOnlyList<OwnRo
         public bool IsReading { get; set; }
     }
 
-    private sealed class Question(ListPart part) : TaskCompletionSource<IReadOnlyList<OwnRoom>?>(TaskCreationOptions.RunContinuationsAsynchronously)
+    private sealed class Question(ListPart part)
+        : TaskCompletionSource<IReadOnlyList<OwnRoom>?>(TaskCreationOptions.RunContinuationsAsynchronously)
     {
         public ListPart Part => part;
     }

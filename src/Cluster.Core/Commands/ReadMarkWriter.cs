@@ -3,7 +3,7 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Stores this node's read marks, one commit at a time. Marks that wait share a statement, with one row for each user and room.</summary>
+/// <summary>Stores this node's read marks. Those that wait share a statement, with one row for each user and room.</summary>
 /// <remarks>
 /// Thread-safe. A mark is acknowledged only after its commit, so a client sends again what a crash has lost. On a busy node,
 /// the marks of WebSockets gather for a moment. Other callers are never held back, because they may send one call at a time.
