@@ -3,6 +3,7 @@ namespace ActorCluster.Media.Tests;
 public sealed class MeetingTests(ITestOutputHelper log)
 {
     [Fact]
+    [Trait("Duration", "long")]
     public async Task Two_browsers_see_each_other_also_after_Janus_was_killed()
     {
         var (code, output) = await OwnNetwork.RunAsync("meeting");

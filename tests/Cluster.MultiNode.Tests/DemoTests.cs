@@ -12,6 +12,7 @@ public sealed class DemoTests(ITestOutputHelper output)
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(150);
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task Windows_each_with_another_node_killed_are_clean()
     {
         var report = await RunAsync("--nodes", "2", "--windows", "2", "--kill", "1", "--events", "1500");

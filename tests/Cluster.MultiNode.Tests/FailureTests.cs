@@ -7,6 +7,7 @@ namespace ActorCluster.MultiNode.Tests;
 public sealed class FailureTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     [Trait(Needs.Name, Needs.Time)]
     public async Task Two_of_three_killed_leave_one_that_serves_all_and_all_killed_serve_again_whatever_the_order_of_their_return()
     {

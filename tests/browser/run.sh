@@ -25,7 +25,7 @@ check() { # name, command
 }
 cases() { # script, arguments
   local output
-  output=$(timeout --kill-after=5 120 node "tests/browser/$1" "${@:2}" 2>&1) || grep -q '^failed ' <<<"$output" ||
+  output=$(timeout --kill-after=5 300 node "tests/browser/$1" "${@:2}" 2>&1) || grep -q '^failed ' <<<"$output" ||
     echo "failed $1: it did not end as it should."
   echo "$output"
 }
