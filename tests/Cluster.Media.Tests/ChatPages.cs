@@ -96,7 +96,11 @@ internal static class ChatPages
     {
         var (picture, notes) = (Convert.FromBase64String(Picture), Encoding.UTF8.GetBytes("<script>alert(1)</script>"));
         await ann.FillAsync("#text", "Our plan");
-        await ann.SetInputFilesAsync("#log input[type=file]", (FilePayload[])[new() { Name = "plan.png", MimeType = "image/png", Buffer = picture }, new() { Name = "notes <b>.html", MimeType = "text/html", Buffer = notes }]);
+        await ann.SetInputFilesAsync("#log input[type=file]", (FilePayload[])
+        [
+            new() { Name = "plan.png", MimeType = "image/png", Buffer = picture },
+            new() { Name = "notes <b>.html", MimeType = "text/html", Buffer = notes },
+        ]);
         await Expect(ann.Locator("#log .chip")).ToHaveCountAsync(2);
         await ann.PressAsync("#text", "Enter");
         var line = bob.Line("Our plan");

@@ -83,7 +83,8 @@ export class About {
     $('topic').replaceChildren(apart(room.kind === 'direct' ? this.#people.of(room.name).words : room.topic));
     const isDirect = room.kind === 'direct';
     $('more').textContent = isDirect ? t('More') : room.members === null ? t('People') : t('{count} member|{count} members', { count: room.members });
-    for (const part of document.querySelectorAll('#about .for-moderators')) part.hidden = isDirect || ROLES.indexOf(room.permissions) < ROLES.indexOf('moderator');
+    const mayModerate = !isDirect && ROLES.indexOf(room.permissions) >= ROLES.indexOf('moderator');
+    for (const part of document.querySelectorAll('#about .for-moderators')) part.hidden = !mayModerate;
     $('invite').hidden = isDirect || room.permissions === 'guest';
     $('members').hidden = isDirect;
     $('block').hidden = !isDirect || room.name === this.#client.user;
