@@ -15,7 +15,8 @@ namespace ActorCluster.Gateway;
 /// <param name="repository">Where the keys are.</param>
 /// <param name="manager">Tells of changes that this node makes.</param>
 /// <param name="read">Reads a new ring by the framework's rules, which may create a key.</param>
-internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manager, Func<IKeyRing> read) : IKeyRingProvider, IDisposable
+internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manager, Func<IKeyRing> read)
+    : IKeyRingProvider, IDisposable, IAsyncDisposable
 {
     /// <summary>A load may have begun before the change, and the next may create a key.</summary>
     private const int LoadsMax = 3;
@@ -61,7 +62,18 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
 
     public IKeyRing GetCurrentKeyRing() => Current();
 
-    public void Dispose() => _clock.Dispose();
+    public void Dispose() => StopAsync().GetAwaiter().GetResult();
+
+    public ValueTask DisposeAsync() => new(StopAsync());
+
+    /// <summary>Waits for the queries under way, which would otherwise open the database after the host has stopped.</summary>
+    private async Task StopAsync()
+    {
+        _clock.Dispose();
+        Task running;
+        lock (_gate) running = Task.WhenAll(_lookUp, _watching ?? Task.CompletedTask, _loading ?? Task.CompletedTask);
+        await running.WaitAsync(s_lookUpWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
 
     private Ring Current()
     {

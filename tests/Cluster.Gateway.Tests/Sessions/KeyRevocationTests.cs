@@ -49,6 +49,27 @@ public sealed class SqliteKeyRevocationTests : KeyRevocationTests
         silence.SetResult();
     }
 
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    public async Task A_node_has_stopped_only_when_its_query_for_keys_has_ended()
+    {
+        Func<Task> reach = () => Task.CompletedTask;
+        TaskCompletionSource asked = new(), answered = new();
+        Node(Store with { Reach = () => reach() }).Tokens.Protect("eve");
+        reach = () =>
+        {
+            asked.TrySetResult();
+            return answered.Task;
+        };
+        await asked.Task;
+
+        var stopped = base.DisposeAsync().AsTask();
+
+        Assert.False(stopped.IsCompleted);
+        answered.SetResult();
+        await stopped;
+    }
+
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
