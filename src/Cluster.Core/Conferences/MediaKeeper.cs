@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Media;
 using ActorCluster.Placement;
@@ -126,7 +127,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
             {
                 if (cause is not StoreUnavailableException) _log.ReportFailed(cause); // The node says that the store is away.
             }
-            await ((Task)_wake.WaitAsync(LookEvery, _stop.Token)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ((Task)_wake.WaitAsync(Beat.Until(LookEvery), _stop.Token)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

@@ -16,6 +16,9 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
 
     public Meters? Meters { get; init; }
 
+    /// <summary>Called with each new request, which needs <see cref="Tick"/> from then on.</summary>
+    public Action? Began { get; init; }
+
     /// <summary>How many requests wait for their answer.</summary>
     public int Count => _calls.Count;
 
@@ -106,6 +109,7 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
         }
 
         Send(call, NowMs);
+        Began?.Invoke();
         return call.Task;
     }
 

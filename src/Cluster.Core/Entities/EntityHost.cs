@@ -14,9 +14,10 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
     private const int SubscriptionsPerBusyTick = 25;
 
     private static readonly TimeSpan s_tickEvery = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_restingTickEvery = TimeSpan.FromMilliseconds(250);
 
     private readonly EntitySubscriptions _subscriptions;
-    private readonly ITimer _timer;
+    private readonly RestingTimer _timer;
     private int _ticking;
     private long _confirmAtMs;
 
@@ -29,14 +30,14 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
         routes.Ahead = key => _subscriptions.TakeDue(key, EntityCalls.NowMs);
         Limits = limits;
         Setup = new EntitySetup(journal, batches, clock);
-        Calls = new EntityCalls(node, limits, Regions, routes, journal.Health) { Meters = meters };
+        Calls = new EntityCalls(node, limits, Regions, routes, journal.Health) { Meters = meters, Began = Wake };
         Inbox = new EntityInbox(Regions, Calls, routes, _subscriptions, batches);
-        _timer = TimeProvider.System.CreateTimer(_ => Tick(), null, s_tickEvery, s_tickEvery);
+        _timer = new RestingTimer(Tick, s_tickEvery, s_restingTickEvery, TimeProvider.System);
     }
 
     public event Action? WentBack;
 
-    /// <summary>Raised 20 times a second while the node is a member, with the time of <see cref="EntityCalls.NowMs"/>.</summary>
+    /// <summary>Raised 4 to 20 times a second while the node is a member, with the time of <see cref="EntityCalls.NowMs"/>.</summary>
     public event Action<long>? Ticked;
 
     public CallLimits Limits { get; }
@@ -57,7 +58,14 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
         Tick();
     }
 
-    public void Follow(string key, IEntityListener listener) => _subscriptions.Follow(key, listener, EntityCalls.NowMs);
+    /// <summary>The next tick has work, and is to come soon.</summary>
+    public void Wake() => _timer.Wake();
+
+    public void Follow(string key, IEntityListener listener)
+    {
+        _subscriptions.Follow(key, listener, EntityCalls.NowMs);
+        if (_subscriptions.HasDue) Wake();
+    }
 
     public void Unfollow(string key, IEntityListener listener)
     {
@@ -79,14 +87,15 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
         Calls.Close();
     }
 
-    private void Tick()
+    /// <summary>Returns whether calls or subscriptions still wait.</summary>
+    private bool Tick()
     {
-        if (Interlocked.Exchange(ref _ticking, 1) != 0) return;
+        if (Interlocked.Exchange(ref _ticking, 1) != 0) return true;
         try
         {
             var now = EntityCalls.NowMs;
             Calls.Tick(now);
-            if (Regions.Inbox is null) return;
+            if (Regions.Inbox is null) return true;
             _subscriptions.AskSome(Calls.Count > 2 * SubscriptionsPerTick ? SubscriptionsPerBusyTick : SubscriptionsPerTick, now);
             if (now >= _confirmAtMs)
             {
@@ -95,6 +104,7 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
             }
 
             Ticked?.Invoke(now);
+            return Calls.Count > 0 || _subscriptions.HasDue;
         }
         finally
         {

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorCluster.Common;
 
 namespace ActorCluster.Entities;
 
@@ -6,8 +7,9 @@ namespace ActorCluster.Entities;
 internal abstract class EntityRelays<TItem> : IDisposable
     where TItem : EntityItem
 {
-    private const int TickMs = 250;
     private const int FaultsReportedMax = 1_000;
+
+    private static readonly TimeSpan s_tickEvery = TimeSpan.FromMilliseconds(250);
 
     private readonly ConcurrentDictionary<string, byte> _faultsReported = new(StringComparer.Ordinal);
     private readonly Action<string> _reportFault;
@@ -20,7 +22,7 @@ internal abstract class EntityRelays<TItem> : IDisposable
         Subscriptions = subscriptions;
         _reportFault = reportFault;
         subscriptions.WentBack += OutdateAll;
-        _timer = new Timer(_ => Tick(), null, TickMs, TickMs);
+        _timer = new Timer(_ => Tick(), null, Beat.Until(s_tickEvery), s_tickEvery);
     }
 
     public IEntitySubscriptions Subscriptions { get; }

@@ -25,6 +25,12 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
     private readonly Dictionary<IActorRef, Subscription> _owners = [];
     private readonly Queue<Subscription> _due = new();
 
+    /// <summary>Some wait for <see cref="AskSome"/>.</summary>
+    public bool HasDue
+    {
+        get { lock (_lock) return _due.Count > 0; }
+    }
+
     private double RenewAfterMs =>
         Math.Min(_entities.Count * RenewMsPerEntity, Math.Min(RenewAfterMax.TotalMilliseconds, passivateAfter.TotalMilliseconds / 2))
             - RelayMs;

@@ -69,7 +69,8 @@ internal sealed partial class JobWorker(
             {
                 pause = LookEvery; // What has ended is recorded by the next turn; what was taken unawares, the next look gives back.
             }
-            await ((Task)_wake.WaitAsync(pause, stop)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ((Task)_wake.WaitAsync(pause == LookEvery ? Beat.Until(pause) : pause, stop))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         _attempts.ForEach(attempt => attempt.Stop());
         await Task.WhenAll(_attempts.Select(attempt => attempt.Ended)).ConfigureAwait(false);

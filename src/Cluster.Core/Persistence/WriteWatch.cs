@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using ActorCluster.Common;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
@@ -16,7 +17,7 @@ internal sealed class WriteWatch(JournalStore journal, string node, ILogger log)
     public async Task RunAsync(CancellationToken stop)
     {
         var health = journal.Address.Health;
-        for (; ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
+        for (; ; await Task.Delay(Beat.Until(LookEvery), stop).ConfigureAwait(false))
         {
             if (health.TakeRaisedSequence() is > 0 and var position) log.SequenceRaised(position);
             if (!health.TakeSuspicion()) continue;

@@ -62,7 +62,6 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         }
         Load();
         Timers.StartSingleTimer(nameof(Enough), Enough.Instance, Patience);
-        Timers.StartPeriodicTimer(nameof(Look), Look.Instance, LookEvery);
     }
 
     protected override void OnReceive(object message)
@@ -72,6 +71,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             case PresenceAnnouncement announced:
                 Tell(_directory.Announced(announced.Node, announced.Version, announced.Users, Now));
                 if (_unheard.Remove(announced.Node)) AnswerWaiting();
+                KeepLooking();
                 break;
             case PresenceQuestion question when IsSure:
                 Answer(question, Sender);
@@ -98,6 +98,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 break;
             case PresenceWatch watch:
                 Take(watch);
+                KeepLooking();
                 break;
             case PresenceNotice notice:
                 foreach (var node in _directory.NodesOf(notice.User)) Context.ActorSelection(PresenceRegion.HolderOn(node.Address)).Tell(notice);
@@ -115,6 +116,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 break;
             case Look:
                 SeeWhoIsGone();
+                if (_watchers.Count == 0 && _directory.HasNobody) Timers.Cancel(nameof(Look));
                 break;
             case Enough:
                 _unheard.Clear();
@@ -124,6 +126,11 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 Context.Stop(Self);
                 break;
         }
+    }
+
+    private void KeepLooking()
+    {
+        if (!Timers.IsTimerActive(nameof(Look))) Timers.StartPeriodicTimer(nameof(Look), Look.Instance, LookEvery);
     }
 
     private void Load() => _store.LoadAsync(_bucket).PipeTo(Self, Self, people => new Loaded(people), _ => new Loaded(null));

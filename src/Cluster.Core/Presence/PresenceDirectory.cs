@@ -15,6 +15,9 @@ internal sealed class PresenceDirectory
     private readonly SortedDictionary<UniqueAddress, Holding> _nodes = [];
     private readonly Dictionary<string, TimeSpan> _lost = new(StringComparer.Ordinal);
 
+    /// <summary>Nobody counts as connected.</summary>
+    public bool HasNobody => _lost.Count == 0 && _nodes.Values.All(node => node.Users.Count == 0);
+
     /// <summary>Takes what a node holds, in place of what it held before.</summary>
     /// <returns>Users who are connected now and were not before.</returns>
     public IReadOnlyList<string> Announced(UniqueAddress node, long version, IEnumerable<string> users, TimeSpan now)

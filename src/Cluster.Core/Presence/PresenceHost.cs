@@ -50,9 +50,9 @@ internal sealed class PresenceHost : IPresenceHost
     /// <summary>Reaches the nodes on which a user has connections. It may get lost.</summary>
     public void Notice(string user) => Tell(new PresenceNotice(PresenceRegion.BucketOf(user), user));
 
-    public void Connected(string user) => _holdings.Change(user, +1);
+    public void Connected(string user) => Change(user, +1);
 
-    public void Disconnected(string user) => _holdings.Change(user, -1);
+    public void Disconnected(string user) => Change(user, -1);
 
     public async Task<IReadOnlyList<PersonPresence>> PresenceOfAsync(IReadOnlyCollection<string> users)
     {
@@ -72,7 +72,11 @@ internal sealed class PresenceHost : IPresenceHost
     /// <exception cref="HostException">There was no answer.</exception>
     public Task EraseAsync(string user) => SendAsync(WordOf(user, Availability.Available, "") with { Erases = true });
 
-    public void Watch(IPresenceListener listener, IReadOnlyList<string> users) => _watches.Set(listener, users);
+    public void Watch(IPresenceListener listener, IReadOnlyList<string> users)
+    {
+        _watches.Set(listener, users);
+        _entities.Wake();
+    }
 
     /// <summary>Takes a message of this node's inbox; false if it is none of presence.</summary>
     public bool TryReceive(object message, IActorRef sender)
@@ -97,6 +101,12 @@ internal sealed class PresenceHost : IPresenceHost
             default:
                 return false;
         }
+    }
+
+    private void Change(string user, int connections)
+    {
+        _holdings.Change(user, connections);
+        _entities.Wake();
     }
 
     private PresenceWord WordOf(string user, Availability show, string text) =>

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorCluster.Common;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
@@ -51,7 +52,7 @@ internal sealed class SearchFeature(NodeState node, MessageSearch search, bool w
         await using var indexer = new SearchIndexer(node.Store, search.Sizes);
         for (var pause = search.Sizes.LookEvery; ;)
         {
-            await Task.Delay(pause, stop).ConfigureAwait(false);
+            await Task.Delay(pause == search.Sizes.LookEvery ? Beat.Until(pause) : pause, stop).ConfigureAwait(false);
             pause = search.Sizes.LookEvery;
             try
             {

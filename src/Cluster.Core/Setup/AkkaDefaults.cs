@@ -27,7 +27,7 @@ internal static class AkkaDefaults
                 # A node that comes back on its old address is let in at once.
                 retry-gate-closed-for = 500ms
                 transport-failure-detector {
-                  heartbeat-interval = {{(long)(0.4 * options.Downing.Heartbeat.TotalMilliseconds)}}ms
+                  heartbeat-interval = {{(long)options.Downing.Heartbeat.TotalMilliseconds}}ms
                   # After an outage of the network the kernel may try an old connection again only after half a minute; a new one is there at once.
                   acceptable-heartbeat-pause = {{(long)options.Downing.HeartbeatPause.TotalMilliseconds + 2_000}}ms
                 }
@@ -48,9 +48,10 @@ internal static class AkkaDefaults
                 # Who is let in, and when to ask another one, is decided by the store's rows.
                 retry-unsuccessful-join-after = off
                 min-nr-of-members = 1
-                gossip-interval = 200ms
-                leader-actions-interval = 200ms
-                unreachable-nodes-reaper-interval = 200ms
+                # The scheduler waits for its first tick after an interval, so these are 200 and 100 ms with ticks of 10 or of 50 ms.
+                gossip-interval = 190ms
+                leader-actions-interval = 90ms
+                unreachable-nodes-reaper-interval = 190ms
                 failure-detector {
                   heartbeat-interval = {{(long)options.Downing.Heartbeat.TotalMilliseconds}}ms
                   # By the clock alone: the default one is the slower the less even heartbeats were, and a node that finds one of two lost before the other takes itself for the larger side.

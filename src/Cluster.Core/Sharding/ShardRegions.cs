@@ -14,12 +14,13 @@ internal static class ShardRegions
 {
     /// <summary>Where we differ from Akka's defaults. Akka reads several of these for the whole system only.</summary>
     public static Config Tuning { get; } = ConfigurationFactory.ParseString(
-        """
+        $$"""
+        akka.actor.serializers.akka-sharding = "{{typeof(StableShardingSerializer).FullName}}, {{typeof(ShardRegions).Assembly.GetName().Name}}"
         akka.cluster.sharding {
           # The application's regions share our replicator, which keeps nothing on disk; the journal keeps what they remember.
           remember-entities-store = eventsourced
           # What a new node or a coordinator that moved waits for is asked again soon.
-          retry-interval = 200 ms
+          retry-interval = 190 ms
           coordinator-failure-backoff = 500 ms
           waiting-for-state-timeout = 1 s
           updating-state-timeout = 1 s
@@ -29,12 +30,12 @@ internal static class ShardRegions
           coordinator-state { write-majority-plus = 0, read-majority-plus = 0 }
           distributed-data {
             majority-min-cap = 2
-            notify-subscribers-interval = 100 ms
+            notify-subscribers-interval = 90 ms
             # Where the coordinator and whoever has its last entries go at the same time, the others know what they had heard by then.
             gossip-interval = 500 ms
           }
         }
-        akka.cluster.singleton.hand-over-retry-interval = 200 ms
+        akka.cluster.singleton.hand-over-retry-interval = 190 ms
         """);
 
     /// <summary>Settings of sharding, to stand behind the program's.</summary>

@@ -72,7 +72,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         };
         Subscriptions = new SubscriptionServices(Dispatcher, _rooms);
         Kinds = new OpenKinds(services, log);
-        _clock = new Timer(_ => Tick(), null, TickEvery, TickEvery);
+        _clock = new Timer(_ => Tick(), null, Beat.Until(TickEvery), TickEvery);
     }
 
     public SessionToken Tokens { get; }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorCluster.Common;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
@@ -33,7 +34,7 @@ internal sealed class MentionsFeature(NodeState node, RoomJournal journal, Journ
     {
         for (var pause = s_lookEvery; ;)
         {
-            await Task.Delay(pause, stop).ConfigureAwait(false);
+            await Task.Delay(pause == s_lookEvery ? Beat.Until(pause) : pause, stop).ConfigureAwait(false);
             pause = s_lookEvery;
             journal.Mentions.Resolver.DropOutdatedNames();
             try
