@@ -62,7 +62,7 @@ static WebApplication Build(string[] args)
             defaults.Node.Clients = ClientUrl(builder.Configuration["urls"]);
             if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Store:Postgres")) defaults.Store.Sqlite = Path.Combine(data, "cluster.db");
         })
-        .AddHocon("akka.scheduler.tick-duration = 50ms", HoconAddMode.Prepend) // No actor here needs finer timers.
+        .AddHocon("akka.scheduler.tick-duration = 100ms", HoconAddMode.Prepend) // No actor here needs finer timers.
         .WithAccounts()
         .WithPresence()
         .WithChatRooms()

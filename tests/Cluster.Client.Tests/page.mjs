@@ -52,3 +52,17 @@ assert.deepEqual(counts({ kind: 'deleted', of: 3 }), [2, 0]);
 rooms.markRead(yard, 1, stored.slice(0, 1));
 assert.equal(yard.unread, 1);
 console.log('ok the counts follow edits, deletions and what was read');
+
+client.blocked = async () => ({ users: ['bob'] });
+assert.deepEqual(counts({ kind: 'blocked', user: 'ann' }), [1, 0]);
+await new Promise(setImmediate);
+rooms.onNews = () => assert.fail('A blocked user has raised a notification.');
+assert.deepEqual(counts({ kind: 'message', text: '@ann' }), [2, 0]);
+console.log('ok a blocked user mentions nobody');
+
+let head = 4;
+client.rooms = async () => ({ rooms: [{ room: 'hall', head, read: 4, unread: head - 4 }] });
+client.join = async () => ({ members: 2, head: head = 5 });
+await rooms.refresh();
+assert.equal((await rooms.open('hall')).unread, 1);
+console.log('ok a message between the list and the join is unread');

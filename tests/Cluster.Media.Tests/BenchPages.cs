@@ -39,8 +39,8 @@ internal sealed class BenchPages
         {
             null => [$"hello {FieldsOf(frame)}", .. frame["rooms"]!.AsArray().Select(room => $"resume {FieldsOf(room!.AsObject())}")],
 
-            // The page asks once, for its start screen.
-            "directory" => [],
+            // The page asks once, when it is loaded.
+            "directory" or "blocked" => [],
 
             // How many names share a query depends on timing, and the page also asks for its own user.
             "users" => frame["users"]!.AsArray().Any(user => (string?)user == Colleague) ? [$"users {Colleague}"] : [],

@@ -137,8 +137,12 @@ internal static class EverydayPages
         await tab.GotoAsync(ann.Url);
         await tab.PressAsync("#text", "Enter");
         await Expect(ann.Line("Yes, approved").Locator(".quote")).ToContainTextAsync("Something else");
+        await Expect(ann.Locator("#text")).ToHaveValueAsync("");
+        await ann.FillAsync("#text", "A long thought");
+        await Expect(tab.Locator("#text")).ToHaveValueAsync("A long thought"); // Else typing there would replace it unseen.
+        await ann.FillAsync("#text", "");
         await tab.CloseAsync();
-        Console.WriteLine("a thread has a message and its replies, and a new tab has a draft with its target");
+        Console.WriteLine("a thread has a message and its replies, and two tabs share a draft with its target");
     }
 
     private static async Task LinkAsync(IBrowser browser, IPage ann)

@@ -85,6 +85,37 @@ export const embeddingCases = {
     await page.getByRole('alert').getByText('only one of the attributes').waitFor();
   },
 
+  async 'messages on their way outlast a change of room, and rejected ones return to their draft'({ gateway, open, part, room, say }) {
+    gateway.store({ text: 'in the yard' }, 'yard');
+    gateway.handlers.say = () => null;
+    await open();
+    await gateway.frame({ cmd: 'rooms' });
+    await room.evaluate("codes = []; addEventListener('actor-cluster-error', event => codes.push(event.detail.code))");
+    for (const text of ['one', 'two', 'three']) await say(text);
+    await gateway.frame({ text: 'three' });
+    await room.evaluate(element => element.setAttribute('room', 'yard'));
+    await part('message', 'in the yard').waitFor();
+
+    const [one, ...others] = gateway.commands('say');
+    gateway.sockets[0].send(JSON.stringify({ op: 'ok', id: one.id, seq: 1 }));
+    for (const { id } of others) gateway.sockets[0].send(JSON.stringify({ op: 'err', id, code: 'Closed', message: 'The room is closed.' }));
+    await gateway.frame({ op: 'closed' });
+    await room.evaluate(element => element.setAttribute('room', 'lobby'));
+
+    assert.equal(await part('input').inputValue(), 'two\nthree');
+    assert.deepEqual(await room.evaluate('codes'), ['Closed', 'Closed']);
+  },
+
+  async 'the next user does not get the draft of the last'({ gateway, open, part, room, page }) {
+    await open();
+    await gateway.frame({ cmd: 'rooms' });
+    await part('input').fill('private');
+    gateway.user = 'eve';
+    await room.evaluate(element => element.setAttribute('user', 'eve'));
+    await page.waitForFunction(() => document.querySelector('actor-cluster-room').client.user === 'eve');
+    assert.equal(await part('input').inputValue(), '');
+  },
+
   async 'it speaks the language of the page'({ gateway, open, part, room }) {
     gateway.store({ kind: 'joined' });
     gateway.handlers.say = () => ({ code: 'Closed', message: 'The room is closed.' });

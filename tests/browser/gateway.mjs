@@ -12,6 +12,7 @@ export class Gateway {
   received = [];
   sockets = [];
   profiles = [{ user: 'bob', displayName: 'Bob Builder' }];
+  user = 'ann';
   role = 'member';
   read = 0;
   isAdmin = false;
@@ -85,7 +86,7 @@ export class Gateway {
     if (frame.op === 'hello' && this.bye) {
       send({ op: 'bye', code: this.bye, message: 'Rejected.' });
     } else if (frame.op === 'hello') {
-      send({ op: 'welcome', v: 1, client: 'c1', token: 't1', resumed: 'token' in frame, node: 'n1', user: 'ann', hosts: [] });
+      send({ op: 'welcome', v: 1, client: 'c1', token: 't1', resumed: 'token' in frame, node: 'n1', user: this.user, hosts: [] });
     } else {
       const reply = this.handlers[frame.cmd] ? this.handlers[frame.cmd](frame) : this.#reply(frame);
       if (reply) send({ op: reply.code ? 'err' : 'ok', id: frame.id, ...reply });
@@ -96,7 +97,7 @@ export class Gateway {
   #reply({ cmd, room, seq, text, type, data, reply, off, users, files, before, after, limit }) {
     const items = this.itemsOf(room);
     const head = items.length;
-    const user = 'ann';
+    const { user } = this;
     const found = matches => ({ found: items.filter(matches).reverse().map(item => ({ room, item })) });
     switch (cmd) {
       case 'join': return { seq: 1, members: 2, head, after: head };

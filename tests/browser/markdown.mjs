@@ -83,6 +83,8 @@ await runCases({
       ['```\n> a\n```', '<block:> a>'],
       ['f(x);\n  ~~~~\nerror', 'f(x);\n  <block:~~~~\nerror>'],
       ['1`000`000', '1<code:`000`>000'],
+      ['$ echo `date`\nsee `date`', '$ echo <code:`date`>\nsee <code:date>'],
+      ['SELECT `order` FROM `t`;', 'SELECT <code:`order`> FROM <code:`t`>;'],
     ]) assert.equal(shown(text), expected);
   },
 
@@ -107,6 +109,15 @@ await runCases({
     const start = () => pick(['', '- ', '+ ', '* ', '> ', `${below(40)}. `, `${below(40)}) `]) + below(100);
     const line = () => below(2) === 0 ? pick(CODE) : `${start()} ${some(4, () => pick([sum, path])(), ' ')}`;
     for (const text of [...typed, ...CODE, ...Array.from({ length: ROUNDS }, () => some(4, line, '\n'))]) assert.equal(shown(text), text);
+  },
+
+  'a line of code keeps its backticks'() {
+    const statement = () => pick([line => `$ ${line}`, line => `    ${line}`, line => `${line};`, line => `${line} {`])(
+      `${pick(CODE)} ${some(3, () => `\`${pick([number, sum, path])()}\``, ' ')}`);
+    for (let round = 0; round < ROUNDS; round++) {
+      const text = some(3, statement, '\n');
+      assert.equal(plainText(parseMessage(text)), text);
+    }
   },
 
   'they also stay beside formatting and inside it'() {

@@ -20,12 +20,18 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
     /// <summary>After so many commits in quick succession, marks gather.</summary>
     public const int CommitsAtOnce = 10;
 
+    /// <summary>So many piles in quick succession end the gathering. Further ones do so only every <see cref="s_perPile"/>.</summary>
+    public const int PilesAtOnce = 10;
+
     public static readonly TimeSpan GatherFor = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Reached only while the database hangs.</summary>
     private const int WaitingMax = 100_000;
 
+    private static readonly TimeSpan s_perPile = TimeSpan.FromMilliseconds(100);
+
     private readonly Lock _lock = new();
+    private readonly Pace _piles = new((PilesAtOnce - 1) * s_perPile);
     private readonly Pace _pace = new((CommitsAtOnce - 1) * GatherFor);
     private Batch? _waiting;
     private Batch? _writing;
@@ -45,7 +51,8 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
             if (batch.Marks.Count >= WaitingMax) return Task.FromResult(false);
             ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(batch.Marks, (mark.User, mark.Room), out var exists);
             known = (exists && known.Mark.Seq >= mark.Seq ? known.Mark : mark, known.Count + 1);
-            if (mark.Origin is null || known.Count >= RepeatsMax) batch.IsUrgent.TrySetResult();
+            if (mark.Origin is null) batch.IsUrgent.TrySetResult();
+            else if (known.Count >= RepeatsMax) HurryForPile(batch);
         }
 
         // Without the caller's execution context, which has nothing to do with the marks of others.
@@ -64,6 +71,13 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
         }
 
         if (last is not null) await last.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Under the lock. A client that reads in a loop must not drive the node's commits.</summary>
+    private void HurryForPile(Batch batch)
+    {
+        var now = time.GetElapsedTime(0);
+        if (_piles.WaitAt(now) <= TimeSpan.Zero && batch.IsUrgent.TrySetResult()) _piles.Charge(s_perPile, now);
     }
 
     private async Task RunAsync(Batch? batch)

@@ -48,7 +48,7 @@ internal static class AkkaDefaults
                 # Who is let in, and when to ask another one, is decided by the store's rows.
                 retry-unsuccessful-join-after = off
                 min-nr-of-members = 1
-                # The scheduler waits for its first tick after an interval, so these are 200 and 100 ms with ticks of 10 or of 50 ms.
+                # The scheduler waits for its first tick after an interval, so these are 200 and 100 ms with ticks of 10, 50 or 100 ms.
                 gossip-interval = 190ms
                 leader-actions-interval = 90ms
                 unreachable-nodes-reaper-interval = 190ms

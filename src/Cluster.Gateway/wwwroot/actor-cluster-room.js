@@ -150,9 +150,11 @@ export class ActorClusterRoom extends Base {
     const room = roomOf(this);
     if (room === null) return null;
     const options = clientOptionsOf(this, this.#accessToken && (signal => this.#accessToken?.(signal)));
-    return new Connection(new ClusterClient(options), room, words, {
+    const client = new ClusterClient(options);
+    return new Connection(client, room, words, {
       items: items => this.#dispatch('items', { room, items: structuredClone(items) }),
       connection: change => {
+        if (change.state === 'connected') this.#drafts.user = client.user ?? '';
         // The element shows users a short text. The cause is for the developer.
         if (change.state === 'ended') console.warn(`<actor-cluster-room>: ${change.code}: ${change.reason}`);
         const isUnreachable = change.state === 'ended' && change.code === 'Unreachable';

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorCluster.Common;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
@@ -126,8 +127,9 @@ internal sealed class ControllerHost : IAsyncDisposable
                 _log.LookFailed(cause);
                 isDone = true;
             }
-            if (isDone)
-                await _wake.WaitAsync(_times.LookEvery * (_membership.Snapshot.Members.Count() > ManyAbove && _seats.All(seat => seat.IsIdle) ? 2 : 1)).ConfigureAwait(false);
+            if (!isDone) continue;
+            var isOneOfMany = _membership.Snapshot.Members.Count() > ManyAbove && _seats.All(seat => seat.IsIdle);
+            await _wake.WaitAsync(Beat.Until(_times.LookEvery * (isOneOfMany ? 2 : 1))).ConfigureAwait(false);
         }
     }
 

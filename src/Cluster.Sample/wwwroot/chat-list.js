@@ -27,8 +27,9 @@ export class RoomList {
       this.#fill(entry, room, current, people);
       return entry;
     });
+    const shown = new Set(entries);
     for (const [key, entry] of this.#entries) {
-      if (entries.includes(entry)) continue;
+      if (shown.has(entry)) continue;
       entry.remove();
       this.#entries.delete(key);
     }
@@ -42,7 +43,7 @@ export class RoomList {
   find(text) {
     this.#wanted = text;
     const words = folded(text);
-    const labels = [...this.#entries].map(([key, entry]) => ({ key, entry, label: folded(entry.querySelector('bdi').textContent) }));
+    const labels = [...this.#entries].map(([key, entry]) => ({ key, entry, label: words && folded(entry.querySelector('bdi').textContent) }));
     for (const { entry, label } of labels) entry.hidden = !label.includes(words);
     const found = words ? labels.find(({ label }) => label === words) ?? labels.find(({ entry }) => entry === this.#list.querySelector('li:not([hidden])')) : null;
     for (const { entry } of labels) entry.classList.toggle('meant', entry === found?.entry);

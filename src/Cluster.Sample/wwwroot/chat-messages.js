@@ -37,8 +37,9 @@ export class Messages {
   constructor(client, listener) {
     this.#client = client;
     this.#listener = listener;
+    const drafts = new Drafts(draftStoreOf(client.user ?? ''));
     this.#view = roomViewIn($('log'), {
-      drafts: new Drafts(draftStoreOf(client.user ?? '')),
+      drafts,
       link: seq => this.#shown && listener.link(this.#shown, seq),
       // An open panel is an entry of the browser's history, so that Back closes it.
       panelToggled: isOpen => (isOpen ? history.pushState({ isPanel: true }, '') : history.state?.isPanel && history.back()),
@@ -47,7 +48,7 @@ export class Messages {
     offerDrop($('log'), files => this.#view.addFiles(files));
     addEventListener('popstate', () => history.state?.isPanel || this.#view.closePanel());
     addEventListener('beforeunload', event => {
-      if ([...this.#conversations.values()].some(({ outbox }) => outbox.isSending)) event.preventDefault();
+      if (drafts.hasUnstored || [...this.#conversations.values()].some(({ outbox }) => outbox.isSending)) event.preventDefault();
     });
   }
 

@@ -2,9 +2,9 @@
 
 import { addressOf } from './actor-cluster-client.js';
 import { Room } from './chat-room.js';
+import { roleAfter } from './room/conversation.js';
 
 const ROOMS_MAX = 5000;
-const ROLES = ['guest', 'member', 'moderator', 'owner'];
 /** By then the server has resolved the mentions of an edited message. */
 const RECOUNT_AFTER_MS = 1500;
 const formOf = key => key.normalize('NFC').replace(/(?![\u200c\u200d])\p{Cf}/gu, '').replace(/[^\S\n]+/gu, ' ').trim();
@@ -13,6 +13,7 @@ export class Rooms {
   #client;
   #running = null;
   #next = null;
+  #blocked = new Set();
 
   /** client: a connected ClusterClient. */
   constructor(client) {
@@ -107,6 +108,7 @@ export class Rooms {
       await this.refresh().catch(() => {}); // Its entry says where the unread messages begin.
     }
     await room.joined; // Its stream begins at the head that the join gives.
+    await room.counting;
     return room;
   }
 
@@ -128,9 +130,14 @@ export class Rooms {
   /** The user has seen a room up to an item. messages: those that were unread until now. */
   markRead(room, seq, messages) {
     const counts = [room.unread, room.mentions].join();
-    room.markRead(seq, messages.length, messages.filter(item => this.mentionsMe(item.text)).length);
+    room.markRead(seq, messages.length, messages.filter(item => this.#mentions(item)).length);
     if (counts !== [room.unread, room.mentions].join()) this.onList();
   }
+
+  /** Asks whom the user has blocked. Those mention nobody, and raise no notification. */
+  learnBlocked() { this.#client.blocked().then(({ users }) => { this.#blocked = new Set(users); }, () => {}); }
+
+  #mentions({ user, text }) { return !this.#blocked.has(user) && this.mentionsMe(text); }
 
   #of(key) {
     if (!this.all.has(key)) this.all.set(key, new Room(key));
@@ -142,9 +149,11 @@ export class Rooms {
     try {
       room.joined = this.#client.join(room.key, { newest: 0 });
       const { members, head } = await room.joined;
+      const hasMissed = room.isCounted && !room.isInvited && head > room.head; // It came between the list and the join.
       room.counted(members, head);
       room.isInvited = false;
       room.head = Math.max(room.head, head);
+      if (hasMissed) this.#countAgain(room);
     } catch (error) {
       room.isFollowed = false;
       throw error;
@@ -157,17 +166,23 @@ export class Rooms {
     const [isNew, isOwn] = [item.kind === 'message' && item.seq > room.head, item.user === this.#client.user];
     const isUnreadChange = ['edited', 'deleted'].includes(item.kind) && item.of > room.read && item.text !== null;
     room.take(item);
-    if (isNew && !isOwn && item.seq > room.read) room.addUnread(item.seq, this.mentionsMe(item.text));
-    if (isUnreadChange && !room.changeUnread(item, this.mentionsMe(item.text))) this.#recount(room);
-    if (item.kind === 'did' && item.whom === this.#client.user && ROLES.includes(item.act)) room.role = item.act;
-    if (isNew && !isOwn) this.onNews(room, item);
+    if (isNew && !isOwn && item.seq > room.read) room.addUnread(item.seq, this.#mentions(item));
+    if (isUnreadChange && !room.changeUnread(item, this.#mentions(item))) this.#recount(room);
+    room.role = roleAfter(item, this.#client.user, room.role);
+    if (item.kind === 'blocked' && isOwn) this.learnBlocked();
+    if (isNew && !isOwn && !this.#blocked.has(item.user)) this.onNews(room, item);
   }
 
   #recount(room) {
     room.recounting ??= setTimeout(() => {
-      Object.assign(room, { recounting: null, isCounted: false });
-      this.refresh().catch(() => {});
+      room.recounting = null;
+      this.#countAgain(room);
     }, RECOUNT_AFTER_MS);
+  }
+
+  #countAgain(room) {
+    room.isCounted = false;
+    room.counting = this.refresh().catch(() => {});
   }
 
   #again(room, after) {

@@ -15,6 +15,7 @@ export function draftStoreOf(user) {
   const keyOf = (/** @type {string} */ place) => `${PREFIX}${user}\n${place}`;
   return {
     read: place => localStorage.getItem(keyOf(place)),
+    watch: changed => addEventListener('storage', ({ key }) => key?.startsWith(PREFIX) && changed()),
     write(place, value) {
       localStorage.removeItem(keyOf(place));
       if (value === null) return true;

@@ -22,12 +22,16 @@ import { copyLink } from './shell/controls.js';
 import { knownProfiles, nameOf, names } from './shell/names.js';
 
 /** There a keyboard would come up with the focus, over half of the page. */
+/** From so many rooms on, the list is not drawn for each change. */
+const LONG_LIST = 100;
+const LONG_LIST_EVERY_MS = 250;
 const isTouched = matchMedia('(hover: none)').matches;
 
 let client;
 let rooms;
 let people;
 let list;
+let listTimer = 0;
 let about;
 let messages;
 let own;
@@ -135,6 +139,13 @@ function describe(room, { topic, admin }) {
   if (room === current) about.draw();
 }
 
+function showListSoon() {
+  listTimer ||= setTimeout(() => {
+    listTimer = 0;
+    showList();
+  }, LONG_LIST_EVERY_MS);
+}
+
 function showList() {
   list.show(rooms.list, current, people);
   messages.update();
@@ -198,7 +209,7 @@ async function start() {
     watch();
     messages.update(); // On a narrow page they cover the messages.
   };
-  rooms.onList = showList;
+  rooms.onList = () => (rooms.all.size < LONG_LIST ? showList() : showListSoon());
   rooms.onItems = showItems;
   rooms.onEnded = (room, message, code) => { if (room === current) notice(`${room.label}: ${explain({ code, message })}`); };
   rooms.onTyping = (room, user) => messages.showTyping(room, user);
@@ -207,6 +218,7 @@ async function start() {
   client.focus();
   offerNotifications();
   if (!isTouched) $('room-name').focus();
+  rooms.learnBlocked();
   await rooms.refresh();
   if (location.hash) await follow();
   else if (!current) directory.show();

@@ -68,12 +68,30 @@ public sealed class ReadMarkWriterTests
         var hurried = cause switch
         {
             "another caller" => _writer.WriteAsync(new ReadMark("bob", "raku", 6)),
-            "a pile" => Task.WhenAll(Enumerable.Repeat(OfPage("bob", 6), ReadMarkWriter.RepeatsMax).Select(_writer.WriteAsync)),
+            "a pile" => PileAsync(),
             _ => _writer.FlushAsync(),
         };
 
         Assert.Contains(await CommitAsync(), mark => mark.User == "ann");
         await Task.WhenAll(gathered, hurried).WaitAsync(s_limit);
+    }
+
+    [Fact]
+    public async Task A_client_that_reads_in_a_loop_soon_has_to_wait_like_the_others()
+    {
+        await UseUpTheCreditAsync();
+        for (var pile = 0; pile < ReadMarkWriter.PilesAtOnce; pile++)
+        {
+            var hurried = PileAsync();
+            await CommitAsync();
+            await hurried;
+        }
+
+        var held = PileAsync();
+
+        await Task.Delay(100);
+        Assert.False(_commits.Reader.TryPeek(out _));
+        await Task.WhenAll(_writer.FlushAsync(), CommitAsync(), held);
     }
 
     [Fact]
@@ -96,6 +114,8 @@ public sealed class ReadMarkWriterTests
     }
 
     private ReadMark OfPage(string user, long seq) => new(user, "raku", seq) { Origin = this };
+
+    private Task<bool[]> PileAsync() => Task.WhenAll(Enumerable.Repeat(OfPage("bob", 6), ReadMarkWriter.RepeatsMax).Select(_writer.WriteAsync));
 
     private async Task UseUpTheCreditAsync()
     {

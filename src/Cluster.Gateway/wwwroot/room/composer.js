@@ -76,6 +76,9 @@ export class Composer {
 
   focus() { this.#input.focus(); }
 
+  /** Shows its draft as it is now. */
+  reload() { this.#reload(this.#key); }
+
   /** @param {Item} message A reply to a reply joins the thread of the first message. */
   startReply({ seq, reply, user }) {
     this.#change({ reply: { seq: reply || seq, user }, edit: null });
@@ -189,24 +192,28 @@ export class Composer {
   }
 
   /**
-   * A rejected message goes back into its draft for revision, unless the user has begun another.
+   * A rejected message goes back into its draft for revision, unless the user has begun another and still sees the message.
    * @param {Draft} draft
    * @param {string} repliedTo
    */
   async #post(draft, repliedTo) {
     const { drafts, notify, sending } = this.#options;
+    const conversation = this.#conversation;
     const key = this.#key;
-    const user = repliedTo || (this.#conversation?.find(draft.reply)?.user ?? '');
+    const author = drafts.user;
+    const user = repliedTo || (conversation?.find(draft.reply)?.user ?? '');
     const reply = draft.reply && !this.#thread ? { seq: draft.reply, user } : null;
     notify('');
     sending();
     try {
-      await this.#conversation?.send(draft);
+      await conversation?.send(draft);
     } catch {
       // The conversation has reported it. The text box cannot hold a message's type and data.
-      if (draft.type !== undefined || draft.data !== undefined || !isEmpty(drafts.get(key))) return;
-      drafts.set(key, { ...NOTHING, text: draft.text, files: draft.files, reply, rejected: draft });
-      this.#reload(key);
+      if (draft.type !== undefined || draft.data !== undefined || (author !== '' && author !== drafts.user)) return;
+      const begun = drafts.get(key);
+      if (isEmpty(begun)) drafts.set(key, { ...NOTHING, text: draft.text, files: draft.files, reply, rejected: draft });
+      else if (conversation?.isClosed) drafts.set(key, joined(begun, draft));
+      drafts.changed();
     }
   }
 
@@ -264,6 +271,13 @@ export class Composer {
     }, { 'aria-label': label }));
   }
 }
+
+/**
+ * @param {Unsent} unsent
+ * @param {Draft} draft
+ */
+const joined = (unsent, { text, files }) =>
+  ({ ...unsent, text: [unsent.text, text].filter(Boolean).join('\n'), files: [...unsent.files, ...files].slice(0, FILES_MAX) });
 
 /**
  * The first of several lines keeps its indentation, which matters in code.

@@ -14,6 +14,8 @@ import { tokenUrlFaultIn } from './settings.js';
  */
 
 const LIST_PAGES_MAX = 5;
+const SEND_AFTER_CLOSE_MS = 60000;
+const LOOK_EVERY_MS = 100;
 
 export class Connection {
   #listener;
@@ -31,7 +33,7 @@ export class Connection {
     this.conversation = conversation;
     this.#listener = listener;
     client.onItems = (key, items) => {
-      if (key !== room) return;
+      if (key !== room || conversation.isClosed) return;
       conversation.take(items);
       listener.items(items);
     };
@@ -47,9 +49,15 @@ export class Connection {
     this.#join().catch(error => this.#end(failureOf(error)));
   }
 
-  close() {
-    this.conversation.position.flush();
-    this.conversation.state = 'ended';
+  /** Messages that are on their way get some more time. */
+  async close() {
+    const { conversation } = this;
+    conversation.position.flush();
+    conversation.state = 'ended';
+    conversation.isClosed = true;
+    for (const until = Date.now() + SEND_AFTER_CLOSE_MS; conversation.outbox.isWaiting && Date.now() < until;) {
+      await new Promise(resolve => setTimeout(resolve, LOOK_EVERY_MS));
+    }
     this.client.close();
   }
 

@@ -41,6 +41,8 @@ export class Conversation {
   isAdmin = false;
   isReadOnly = false;
   isStarted = false;
+  /** It will not be shown again, so only the owner learns of a message that is still rejected. */
+  isClosed = false;
   /** The line "New" stands before the first message of others after this sequence number. */
   newAfter = Infinity;
   /** The thread or the pinned messages, if they are open. @type {Excerpt | null} */
@@ -113,7 +115,7 @@ export class Conversation {
     for (const item of items) {
       for (const part of new Set([this.pager, this.outbox, this.pins, this.panel])) part?.take(item);
       if (item.kind === 'message') this.typing.hide(item.user);
-      if (item.act && item.whom === this.client.user && ROLES.includes(item.act)) this.role = item.act;
+      this.role = roleAfter(item, this.client.user, this.role);
     }
     if (this.#isDescribed && items.some(item => item.kind === 'pinned')) this.#loadPins();
     this.changed();
@@ -170,7 +172,8 @@ export class Conversation {
     try {
       return await this.outbox.send(draft);
     } catch (error) {
-      this.#report(error, this.outbox.entries.some(entry => entry.draft === draft));
+      if (this.isClosed) this.#owner.failed?.(failureOf(error));
+      else this.#report(error, this.outbox.entries.some(entry => entry.draft === draft));
       throw error;
     }
   }
@@ -215,6 +218,13 @@ export class Conversation {
     this.#owner.failed?.(failureOf(error));
   }
 }
+
+/**
+ * @param {Item} item Of a room's stream.
+ * @param {string | null} user
+ * @param {string} role The user's, before the item.
+ */
+export const roleAfter = ({ act = '', whom }, user, role) => (whom === user && ROLES.includes(act) ? act : role);
 
 /**
  * @param {unknown} error

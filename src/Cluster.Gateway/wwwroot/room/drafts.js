@@ -12,6 +12,7 @@
  * @typedef {object} DraftStore Keeps texts beyond the page's life. Files cannot be kept.
  * @property {(key: string) => string | null} read
  * @property {(key: string, value: string | null) => boolean} write Null removes it. Returns whether that succeeded.
+ * @property {(changed: () => void) => void} watch Tells of what other tabs write.
  */
 
 const KEPT_MAX = 100;
@@ -26,9 +27,29 @@ export class Drafts {
   /** @type {Map<string, {unsent: Unsent, isStored: boolean}>} */
   #kept = new Map();
   #store;
+  #user = '';
+  /** Makes the text boxes show the drafts as they are now. */
+  changed = () => {};
 
   /** @param {DraftStore | null} store */
-  constructor(store = null) { this.#store = store; }
+  constructor(store = null) {
+    this.#store = store;
+    store?.watch(() => this.changed());
+  }
+
+  /** Whose they are; empty while that is not known. Another user does not get them. */
+  get user() { return this.#user; }
+
+  set user(user) {
+    const isAnother = this.#user !== '' && user !== this.#user;
+    this.#user = user;
+    if (!isAnother) return;
+    this.#kept.clear();
+    this.changed();
+  }
+
+  /** A text would be lost with the page. */
+  get hasUnstored() { return [...this.#kept.values()].some(({ isStored }) => !isStored); }
 
   /**
    * The store comes first, because another tab may have changed it.

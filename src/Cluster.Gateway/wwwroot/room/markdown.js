@@ -165,9 +165,11 @@ function splitAtCode(text) {
   /** @type {MessageNode[]} */
   const nodes = [];
   let end = 0;
+  let line = { end: -1, isStatement: false };
   for (const range of codeIn(text)) {
+    if (range.from > line.end) line = lineAt(text, range.from);
     append(nodes, { type: 'text', text: text.slice(end, range.from) });
-    append(nodes, codeOf(text, range));
+    append(nodes, codeOf(text, range, line.isStatement));
     end = range.to;
   }
   append(nodes, { type: 'text', text: text.slice(end) });
@@ -176,10 +178,21 @@ function splitAtCode(text) {
 
 /**
  * @param {string} text
+ * @param {number} index
+ */
+function lineAt(text, index) {
+  const lineBreak = text.indexOf('\n', index);
+  const end = lineBreak < 0 ? text.length : lineBreak;
+  return { end, isStatement: STATEMENT.test(text.slice(text.lastIndexOf('\n', index) + 1, end)) };
+}
+
+/**
+ * @param {string} text
  * @param {CodeRange} range
+ * @param {boolean} isInStatement Backticks belong to a line of shell, SQL or JavaScript.
  * @returns {MessageNode}
  */
-function codeOf(text, { from, to, marks, isFence, isClosed }) {
+function codeOf(text, { from, to, marks, isFence, isClosed }, isInStatement) {
   const typed = text.slice(from, to);
   const before = text.slice(Math.max(0, from - 3), from);
   const content = typed.slice(marks.length, isClosed ? -marks.length : undefined);
@@ -187,7 +200,7 @@ function codeOf(text, { from, to, marks, isFence, isClosed }) {
   if (!isFence && (marks.length < 3 || !content.includes('\n'))) {
     // Inside a word or a number, a backtick stands for an apostrophe.
     const isApostrophe = /[\p{sc=Latin}\d]$/u.test(before) || (/\d$/.test(content) && /\d/.test(text.charAt(to)));
-    return { type: 'code', text: isApostrophe ? typed : content };
+    return { type: 'code', text: isApostrophe || isInStatement ? typed : content };
   }
 
   const [first, ...others] = content.split('\n');

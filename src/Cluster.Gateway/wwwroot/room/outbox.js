@@ -35,6 +35,9 @@ export class Outbox {
 
   get isSending() { return this.entries.some(entry => entry.rejection === null); }
 
+  /** The server has not answered for a message yet. */
+  get isWaiting() { return this.entries.some(entry => entry.rejection === null && entry.seq === 0); }
+
   /** @param {Draft} draft Sending a rejected draft again replaces its entry. */
   async send(draft) {
     this.discard(draft);

@@ -100,6 +100,7 @@ button.bar:enabled:hover { background: var(--_bubble); }
 .text :not(pre) > code, .text > code, .text pre { padding: .1em .3em; background: #8882; border-radius: 4px; }
 .own .text :not(pre) > code, .own .text > code, .own .text pre { background: #0002; }
 .text pre { padding: .4em .6em; font: inherit; white-space: pre-wrap; }
+.text pre::before { content: attr(data-language); display: block; font-size: .8em; }
 .at { font-weight: 600; }
 .replies { padding-inline: .3em; font-size: .85em; font-weight: 600; text-decoration: underline; }
 .quote {

@@ -50,7 +50,7 @@ function drawn(nodes, context) {
     switch (node.type) {
       case 'text': return withMentions(node.text, context);
       case 'code': return element('code', {}, node.text);
-      case 'block': return element('pre', { dir: 'ltr' }, element('code', {}, node.text));
+      case 'block': return element('pre', { dir: 'ltr', 'data-language': node.language }, element('code', {}, node.text));
       case 'link': return element('a', { href: node.href, title: node.href, target: '_blank', rel: 'noopener noreferrer' }, node.text);
       default: return element(TAGS[node.type], {}, ...drawn(node.children, context));
     }

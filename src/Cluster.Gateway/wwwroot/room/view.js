@@ -53,6 +53,7 @@ export class View {
     this.#options = options;
     this.#room = new RoomPane(paneOptions, () => this.#openPanel(conversation => (conversation.panel = conversation.pins)));
     this.#side = new SidePane(paneOptions, () => this.closePanel());
+    drafts.changed = () => [this.#room, this.#side].forEach(({ composer }) => composer.reload());
     this.#reconnect = this.#banner.appendChild(button(words.t('Reconnect'), () => reconnect?.()));
     this.#frame = element('section', { part: 'frame', class: 'frame', lang: words.language, 'aria-label': words.t('Chat') },
       this.#banner, element('div', { class: 'panes' }, this.#room.node), this.#notice, this.#announcements);
