@@ -32,7 +32,7 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
         akka => akka.WithClustering().AddHocon("akka.cluster.sharding.shard-failure-backoff = 7s", HoconAddMode.Prepend),
         null,
         system => Assert.Equal(
-            (TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(7)),
+            (TimeSpan.FromMilliseconds(190), TimeSpan.FromSeconds(7)),
             ClusterShardingSettings.Create(system).TuningParameters is var tuning ? (tuning.RetryInterval, tuning.ShardFailureBackoff) : default));
 
     [Fact]
