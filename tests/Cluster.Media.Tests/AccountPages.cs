@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -40,6 +41,8 @@ internal static class AccountPages
         await Expect(ann.Locator("#title")).ToHaveTextAsync("山田太郎");
         await ann.SayAsync("Welcome");
         await phone.ChooseAsync("ann");
+        await phone.SayAsync("Thank you");
+        await Expect(ann.Line("Thank you")).ToBeVisibleAsync();
         await phone.LooksGoodAsync("the chat in French");
 
         await phone.FillAsync("#wanted", "Welcome");
@@ -62,7 +65,20 @@ internal static class AccountPages
         await SignInAsync(taro, Chosen);
         await taro.ReadsAsync("#notice", "このアカウントはロックされています。");
         await Expect(taro.Locator("html")).ToHaveAttributeAsync("lang", "ja");
-        Console.WriteLine("an account is made, renamed, given a password and locked, in German, French and Japanese");
+        await ExportAndEraseAsync(admin);
+        await Expect(ann.Line("Thank you")).ToHaveCountAsync(0);
+        Console.WriteLine("an account is made, renamed, given a password, locked and erased, in German, French and Japanese");
+    }
+
+    private static async Task ExportAndEraseAsync(IPage admin)
+    {
+        var account = admin.Locator("#users li", new() { HasText = "taro" });
+        var export = await admin.RunAndWaitForDownloadAsync(() => account.GetByText("Daten exportieren").ClickAsync());
+        using (var zip = await ZipFile.OpenReadAsync(await export.PathAsync()))
+            Assert.Contains(zip.Entries, entry => new StreamReader(entry.Open()).ReadToEnd().Contains("Thank you", StringComparison.Ordinal));
+        await account.GetByText("Daten löschen").ClickAsync();
+        await admin.AgreeAsync();
+        await Expect(admin.Locator("#notice")).ToContainTextAsync("sind gelöscht", new() { Timeout = 30_000 });
     }
 
     private static async Task<string> HandedOverAsync(IPage admin)

@@ -15,6 +15,9 @@ public sealed class PagesTests(ITestOutputHelper log)
     public Task People_find_rooms_and_colleagues_and_manage_their_accounts_in_their_language() => PassesAsync("everyday", "Japanese");
 
     [Fact]
+    public Task A_user_with_1000_rooms_and_20_connections_does_not_hold_up_the_others() => PassesAsync("heavy", "in a loop");
+
+    [Fact]
     public Task An_operator_sees_and_changes_the_cluster_in_the_control_centre() => PassesAsync("centre", "100 nodes");
 
     [Fact]

@@ -7,8 +7,8 @@ using ActorCluster.Tests.Shared;
 // "call docs/images" photographs the conference for the docs; "chat" and "centre" do so with their pages.
 return args switch
 {
-    ["meeting" or "pages" or "call" or "browsers" or "simulcast" or "chat" or "bench" or "everyday" or "sign-in" or "centre", ..] when !OwnNetwork.IsHere =>
-        await OwnNetwork.PrintAsync(args),
+    ["meeting" or "pages" or "call" or "browsers" or "simulcast" or "chat" or "bench" or "everyday" or "heavy"
+        or "sign-in" or "centre", ..] when !OwnNetwork.IsHere => await OwnNetwork.PrintAsync(args),
     ["meeting"] => await Meeting.RunAsync(),
     ["pages"] => await Pages.RunAsync(),
     ["call", .. var folder] => await CallPages.RunAsync(folder.FirstOrDefault()),
@@ -17,6 +17,7 @@ return args switch
     ["chat", .. var folder] => await ChatPages.RunAsync(folder.FirstOrDefault()),
     ["bench"] => await BenchPages.RunAloneAsync(),
     ["everyday"] => await EverydayPages.RunAsync(),
+    ["heavy"] => await HeavyUserPages.RunAsync(),
     ["centre", .. var folder] => await CentrePages.RunAsync(folder.FirstOrDefault()),
     ["sign-in"] => await SignInPages.RunAsync(),
     ["node", var data] => await LonelyNode.RunAsync(data),

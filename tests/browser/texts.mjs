@@ -8,6 +8,7 @@ import fr from '../../src/Cluster.Gateway/wwwroot/room/languages/fr.js';
 import ja from '../../src/Cluster.Gateway/wwwroot/room/languages/ja.js';
 import { urlsIn } from '../../src/Cluster.Gateway/wwwroot/room/links.js';
 import { mentionsIn } from '../../src/Cluster.Gateway/wwwroot/room/mentions.js';
+import { errorsIn } from '../../src/Cluster.Gateway/wwwroot/room/words.js';
 import { layoutOf } from '../../src/Cluster.Sample/wwwroot/call/layout.js';
 import { runCases } from './cases.mjs';
 import { PAGES, ROOM_VIEW, textsIn } from './catalogs.mjs';
@@ -35,7 +36,8 @@ await runCases({
     const ofAccounts = files.flatMap(file => read(`Cluster.Sample/SignIn/${file}`).match(/(?<=(?:Status\d{3}\w+), ")\w+(?=")/g) ?? []);
     const forPrograms = ['NotJson', 'ForeignOrigin', 'BodyTooLarge', 'BadCommand'];
     assert.ok(ofRooms.length > 20 && ofAccounts.length > 15);
-    for (const catalog of LANGUAGES.map(language => catalogOf(PAGES.sample, language))) {
+    for (const language of LANGUAGES) {
+      const catalog = { ...Object.fromEntries(errorsIn(language)), ...catalogOf(PAGES.sample, language) };
       assert.deepEqual([...ofRooms, ...ofAccounts].filter(code => !forPrograms.includes(code) && !catalog[`error ${code}`]), []);
     }
   },

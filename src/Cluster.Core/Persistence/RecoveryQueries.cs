@@ -43,8 +43,11 @@ internal sealed class RecoveryQueries
     public static QueryBatcher<long> HighestOf(StoreAddress store, StoreReader reader)
     {
         var sql = HighestSql(store);
-        return new(keys => reader.RunAsync(new StoreStatement(sql, store.Sql.Keys(keys)), rows => NumbersAsync(rows, keys.Count)));
+        return new(keys => reader.RunAsync(LookupOf(store, sql, keys), rows => NumbersAsync(rows, keys.Count)));
     }
+
+    private static StoreStatement LookupOf(StoreAddress store, string sql, IReadOnlyList<QueryKey> keys) =>
+        new(sql, store.Sql.Keys(keys)) { IsLookup = true };
 
     private static string SnapshotsSql(StoreAddress store)
     {
@@ -113,7 +116,6 @@ internal sealed class RecoveryQueries
     private Func<IReadOnlyList<QueryKey>, Task<T[]>> Query<T>(string sql, Func<DbDataReader, int, Task<T[]>> read) => async keys =>
     {
         await _journal.TablesReady.ConfigureAwait(false);
-        var statement = new StoreStatement(sql, _journal.Address.Sql.Keys(keys));
-        return await _reader.RunAsync(statement, reader => read(reader, keys.Count)).ConfigureAwait(false);
+        return await _reader.RunAsync(LookupOf(_journal.Address, sql, keys), reader => read(reader, keys.Count)).ConfigureAwait(false);
     };
 }

@@ -20,7 +20,9 @@ internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
 
     /// <exception cref="DbException">The database is unavailable.</exception>
     public Task<List<(string User, string Name)>> OfAsync(IEnumerable<string> users) => reader.ReadAsync(
-        new StoreStatement($"SELECT user_name, display_name FROM {_table} WHERE {store.Sql.Among("user_name", "users")}", ("users", store.Sql.List(users))),
+        new StoreStatement(
+            $"SELECT user_name, display_name FROM {_table} WHERE {store.Sql.Among("user_name", "users")}", ("users", store.Sql.List(users)))
+        { IsLookup = true },
         row => (row.GetString(0), row.GetString(1)));
 
     public StoreStatement Set(string user, string name) => new(

@@ -67,7 +67,8 @@ internal sealed class OwnRooms
         Task<List<OwnRoom>> PageAsync(List<string> without) => _reader.ReadAsync(
             new StoreStatement(
                 _rooms, ("user", user), ("room", only is null ? "" : RoomJournal.IdOf(only)), ("oldest", _oldest()), ("skip", skip),
-                ("withHidden", withHidden), ("without", _store.Sql.List(without))),
+                ("withHidden", withHidden), ("without", _store.Sql.List(without)))
+            { IsLookup = true },
             Room);
     }
 

@@ -74,7 +74,8 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
             LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = r.id
             ORDER BY r.id
             """,
-            ("ids", store.Sql.List(ids)));
+            ("ids", store.Sql.List(ids)))
+        { IsLookup = true };
         var rooms = await reader.ReadAsync(statement, row => new RoomInfo(RoomJournal.RoomOf(row.GetString(0)))
         {
             Title = row.GetString(1),

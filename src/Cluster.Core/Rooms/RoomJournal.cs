@@ -78,7 +78,8 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     /// <exception cref="InvalidDataException">A later release wrote one of them.</exception>
     public async Task<List<RoomItem>> ReadAsync(string room, long after, int limit)
     {
-        var items = (await RowsAsync(_read, ("id", IdOf(room)), ("after", after), ("limit", limit)).ConfigureAwait(false)).ConvertAll(row => row.Stored.ToItem(row.Seq));
+        var page = new StoreStatement(_read, ("id", IdOf(room)), ("after", after), ("limit", limit)) { IsLookup = true };
+        var items = (await RowsAsync(page).ConfigureAwait(false)).ConvertAll(row => row.Stored.ToItem(row.Seq));
         // The new text of a message stands in the message alone.
         var edited = items.Select(i => i.Event).OfType<EditedEvent>().Select(e => e.Of).Distinct().ToList();
         if (edited.Count == 0) return items;
@@ -117,9 +118,9 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         });
 
     private Task<List<(long Seq, StoredEvent Stored)>> SomeAsync(string room, IEnumerable<long> seqs) =>
-        RowsAsync($"{_some}({string.Join(',', seqs.Select(seq => seq.ToString(CultureInfo.InvariantCulture)))})", ("id", IdOf(room)));
+        RowsAsync(new($"{_some}({string.Join(',', seqs.Select(seq => seq.ToString(CultureInfo.InvariantCulture)))})", ("id", IdOf(room))));
 
-    private Task<List<(long Seq, StoredEvent Stored)>> RowsAsync(string sql, params (string Name, object Value)[] values) =>
-        Reader.ReadAsync(new StoreStatement(sql, [.. values, ("oldest", OldestTicks())]), row =>
+    private Task<List<(long Seq, StoredEvent Stored)>> RowsAsync(StoreStatement statement) =>
+        Reader.ReadAsync(statement with { Values = [.. statement.Values, ("oldest", OldestTicks())] }, row =>
             (row.GetInt64(0), RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
 }

@@ -50,8 +50,9 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
         if (spans.Count == 0) return rooms;
 
         var author = new Wire.RoomEvent { User = user }.ToByteArray();
+        (string, object)[] values = [.. store.Sql.Keys(spans), ("oldest", oldest()), ("author", author), ("deleted", s_deleted)];
         var candidates = await reader.ReadAsync(
-            new StoreStatement(_candidates, [.. store.Sql.Keys(spans), ("oldest", oldest()), ("author", author), ("deleted", s_deleted)]),
+            new StoreStatement(_candidates, values) { IsLookup = true },
             row => (Id: row.GetString(0), Said: (SaidEvent)RoomWire.ReadEvent(RoomWire.Message, row.GetFieldValue<byte[]>(1)).Event))
             .ConfigureAwait(false);
         var ignored = candidates.Where(found => !Counts(found.Said, user)).CountBy(found => RoomJournal.RoomOf(found.Id)).ToDictionary();

@@ -16,11 +16,12 @@ const plurals = new Intl.PluralRules(language);
  * Loads the catalog, and translates what the page has so far. Call it before any text of a user is on the page.
  * Without the catalog, the page stays English.
  * @param {(language: string) => string} urlOf
+ * @param {(language: string) => [string, string][]} [sharedOf] Further entries.
  */
-export async function translatePage(urlOf) {
+export async function translatePage(urlOf, sharedOf = () => []) {
   if (language === 'en') return;
   try {
-    catalog = new Map(Object.entries(await (await fetch(urlOf(language))).json()));
+    catalog = new Map([...sharedOf(language), ...Object.entries(await (await fetch(urlOf(language))).json())]);
   } catch {
     return;
   }

@@ -32,6 +32,8 @@ internal sealed class PostgresConnections : IDisposable
 
     public PostgresLogin Login { get; }
 
+    public PostgresLookups Lookups { get; } = new();
+
     /// <summary>For the tool, which may be sent to a standby on purpose. Of several hosts it still takes the primary.</summary>
     public bool AcceptsStandby { get; set; }
 

@@ -38,7 +38,10 @@ internal sealed class PostgresEngine : StoreEngine
         var (pool, left) = await store.Postgres.PoolAsync().ConfigureAwait(false);
         try
         {
-            return await ExecuteAsync(pool.CreateCommand(), statement, read).WaitAsync(left).ConfigureAwait(false);
+            var reading = statement.IsLookup
+                ? store.Postgres.Lookups.RunAsync(pool, statement, read)
+                : ExecuteAsync(pool.CreateCommand(), statement, read);
+            return await reading.WaitAsync(left).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is OperationCanceledException or ObjectDisposedException)
         {

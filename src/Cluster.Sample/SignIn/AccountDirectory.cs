@@ -26,7 +26,7 @@ internal sealed class AccountDirectory(SampleStore store, AccountBook book, IPre
     public async ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(ClaimsPrincipal caller, IReadOnlyList<string> ids, CancellationToken cancel)
     {
         var sql = store.Address.Sql;
-        var accounts = await ProfilesAsync(sql.Among("a.name", "ids"), ("ids", sql.List(ids)));
+        var accounts = await ProfilesAsync(new(sql.Among("a.name", "ids"), ("ids", sql.List(ids))) { IsLookup = true });
         var others = ids.Where(id => NamesAnybody(caller) || (options.Proxy.Header.Length > 0 && id.StartsWith('@')));
         return [.. accounts.UnionBy(others.Select(id => new UserProfile(id, id)), profile => profile.Id)];
     }
@@ -34,8 +34,8 @@ internal sealed class AccountDirectory(SampleStore store, AccountBook book, IPre
     public async ValueTask<IReadOnlyList<UserProfile>> SearchAsync(ClaimsPrincipal caller, string text, int limit, CancellationToken cancel)
     {
         var (condition, values) = book.Matching(text);
-        return await ProfilesAsync(
-            $"{condition} AND coalesce(p.is_locked, 0) = 0 ORDER BY length(a.skeleton), a.name LIMIT @limit", [.. values, ("limit", limit)]);
+        var where = $"{condition} AND coalesce(p.is_locked, 0) = 0 ORDER BY length(a.skeleton), a.name LIMIT @limit";
+        return await ProfilesAsync(new(where, [.. values, ("limit", limit)]));
     }
 
     /// <summary>With <c>?user=</c> every name is a user.</summary>
@@ -43,17 +43,20 @@ internal sealed class AccountDirectory(SampleStore store, AccountBook book, IPre
 
     /// <summary>Null unless exactly one account has it.</summary>
     private async Task<string?> ByDisplayNameAsync(string name) =>
-        await ProfilesAsync("p.folded = @folded AND p.folded <> '' LIMIT 2", ("folded", TextFold.Of(name))) is [var only] ? only.Id : null;
+        await ProfilesAsync(new("p.folded = @folded AND p.folded <> '' LIMIT 2", ("folded", TextFold.Of(name)))) is [var only]
+            ? only.Id
+            : null;
 
-    private Task<List<UserProfile>> ProfilesAsync(string where, params (string Name, object Value)[] values) => store.Reader.ReadAsync(
-        new StoreStatement(
-            $"""
-            SELECT a.name, coalesce(nullif(p.display_name, ''), a.name), coalesce(p.is_locked, 0),
-                CASE WHEN EXISTS({_namesakes}) THEN 1 ELSE 0 END
-            FROM {_accounts} a LEFT JOIN {_profiles} p ON p.name = a.name
-            WHERE {where}
-            """,
-            values),
+    private Task<List<UserProfile>> ProfilesAsync(StoreStatement where) => store.Reader.ReadAsync(
+        where with
+        {
+            Sql = $"""
+                SELECT a.name, coalesce(nullif(p.display_name, ''), a.name), coalesce(p.is_locked, 0),
+                    CASE WHEN EXISTS({_namesakes}) THEN 1 ELSE 0 END
+                FROM {_accounts} a LEFT JOIN {_profiles} p ON p.name = a.name
+                WHERE {where.Sql}
+                """,
+        },
         row => new UserProfile(row.GetString(0), row.GetString(1)) { IsLocked = row.GetInt32(2) != 0, IsAmbiguous = row.GetInt32(3) != 0 });
 
     private Task<List<string>> NamesAsync(string sql, params (string Name, object Value)[] values) =>

@@ -2,11 +2,11 @@
 
 import { t } from './language.js';
 import { $, apart, attempt, button, element, notice, sure } from './page.js';
+import { mayModerate, ROLES } from './room/roles.js';
 import { isComposing } from './shell/controls.js';
 import { nameOf, named } from './shell/names.js';
 
 const MEMBERS_MAX = 500;
-const ROLES = ['guest', 'member', 'moderator', 'owner'];
 const ACTS = { moderator: t('Make moderator'), owner: t('Make owner'), member: t('Make plain member'), guest: t('Make guest'), remove: t('Remove'), ban: t('Ban') };
 const ROLE_WORDS = { guest: t('guest'), moderator: t('moderator'), owner: t('owner') };
 
@@ -83,8 +83,7 @@ export class About {
     $('topic').replaceChildren(apart(room.kind === 'direct' ? this.#people.of(room.name).words : room.topic));
     const isDirect = room.kind === 'direct';
     $('more').textContent = isDirect ? t('More') : room.members === null ? t('People') : t('{count} member|{count} members', { count: room.members });
-    const mayModerate = !isDirect && ROLES.indexOf(room.permissions) >= ROLES.indexOf('moderator');
-    for (const part of document.querySelectorAll('#about .for-moderators')) part.hidden = !mayModerate;
+    for (const part of document.querySelectorAll('#about .for-moderators')) part.hidden = !mayModerate(room.kind, room.permissions);
     $('invite').hidden = isDirect || room.permissions === 'guest';
     $('members').hidden = isDirect;
     $('block').hidden = !isDirect || room.name === this.#client.user;

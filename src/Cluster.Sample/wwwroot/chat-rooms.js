@@ -2,7 +2,8 @@
 
 import { addressOf } from './actor-cluster-client.js';
 import { Room } from './chat-room.js';
-import { roleAfter } from './room/conversation.js';
+import { isUnread } from './room/read-position.js';
+import { roleAfter } from './room/roles.js';
 
 const ROOMS_MAX = 5000;
 /** By then the server has resolved the mentions of an edited message. */
@@ -166,7 +167,7 @@ export class Rooms {
     const [isNew, isOwn] = [item.kind === 'message' && item.seq > room.head, item.user === this.#client.user];
     const isUnreadChange = ['edited', 'deleted'].includes(item.kind) && item.of > room.read && item.text !== null;
     room.take(item);
-    if (isNew && !isOwn && item.seq > room.read) room.addUnread(item.seq, this.#mentions(item));
+    if (isNew && isUnread(item, room.read, this.#client.user)) room.addUnread(item.seq, this.#mentions(item));
     if (isUnreadChange && !room.changeUnread(item, this.#mentions(item))) this.#recount(room);
     room.role = roleAfter(item, this.#client.user, room.role);
     if (item.kind === 'blocked' && isOwn) this.learnBlocked();

@@ -107,7 +107,8 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
                 OR (j.manifest = '{RoomWire.Message}'
                     AND ({store.Sql.HasBytes("j.message", "sign")} OR {store.Sql.HasBytes("j.message", "wideSign")})))
             """,
-            [.. values, Oldest, ("sign", "@"u8.ToArray()), ("wideSign", "＠"u8.ToArray())]);
+            [.. values, Oldest, ("sign", "@"u8.ToArray()), ("wideSign", "＠"u8.ToArray())])
+        { IsLookup = true };
         Dictionary<long, JournalMessage> messages = [];
         HashSet<(string, long)> edited = [];
         await reader.RunAsync(statement, async rows =>

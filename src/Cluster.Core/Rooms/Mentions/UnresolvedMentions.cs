@@ -12,8 +12,9 @@ namespace ActorCluster.Rooms;
 internal sealed record MentionTail(long Position, List<JournalMessage> Found, List<long> Changed, bool IsPartial)
 {
     /// <summary>The condition that the stored mention <c>m</c> is neither outdated nor among <see cref="Found"/>.</summary>
+    /// <remarks>It takes <see cref="Position"/> as <c>@complete</c>.</remarks>
     public string IsCurrent =>
-        $"m.position + 0 <= {Position}" + (Changed.Count == 0 ? "" : $" AND m.position NOT IN ({string.Join(',', Changed)})");
+        "m.position + 0 <= @complete" + (Changed.Count == 0 ? "" : $" AND m.position NOT IN ({string.Join(',', Changed)})");
 }
 
 /// <summary>Resolves for one read what the <see cref="MentionWriter"/> has not reached yet. Thread-safe.</summary>
@@ -42,7 +43,7 @@ internal sealed class UnresolvedMentions(
     {
         var began = time.GetTimestamp();
         var (position, backlog) = (await reader.ReadAsync(
-            new($"SELECT position, coalesce((SELECT max(ordering) FROM {_journal}), 0) - position FROM {_state}"),
+            new($"SELECT position, coalesce((SELECT max(ordering) FROM {_journal}), 0) - position FROM {_state}") { IsLookup = true },
             row => (row.GetInt64(0), row.GetInt64(1))).ConfigureAwait(false))[0];
         if (backlog <= 0) return new MentionTail(position, [], [], IsPartial: false);
 

@@ -57,7 +57,9 @@ internal sealed class UserMentions
         var mentions = _store.Sql.LookUp(Tables.Mentions, "m", "m.user_name = @user AND m.room = w.id AND m.seq > w.after_seq");
         var stored = await _reader.ReadAsync(
             new($"SELECT w.id, count(*) FROM {_source.Wanted} {mentions} {WithMessage} WHERE {tail.IsCurrent} AND {IsShown} GROUP BY w.id",
-                ("user", user), MentionSource.WantedOf(unread.Select(room => (room.Id, room.After))), _source.Oldest),
+                ("user", user), MentionSource.WantedOf(unread.Select(room => (room.Id, room.After))), _source.Oldest,
+                ("complete", tail.Position))
+            { IsLookup = tail.Changed.Count == 0 },
             row => KeyValuePair.Create(row.GetString(0), (int)row.GetInt64(1))).ConfigureAwait(false);
         var counts = stored.Concat(tail.Found.CountBy(message => message.Id))
             .ToLookup(count => RoomJournal.RoomOf(count.Key), count => count.Value);
@@ -84,7 +86,7 @@ internal sealed class UserMentions
                     AND {tail.IsCurrent} AND {IsShown}
                 ORDER BY m.position DESC LIMIT {limit + 1}
                 """,
-                ("user", user), ("before", before), ("rooms", _store.Sql.List(readable.Keys)), _source.Oldest),
+                ("user", user), ("before", before), ("rooms", _store.Sql.List(readable.Keys)), _source.Oldest, ("complete", tail.Position)),
             row => (Position: row.GetInt64(0), Message: MentionSource.MessageOf(row))).ConfigureAwait(false);
 
         // Older stored mentions were not read, so the page must end above them.

@@ -7,6 +7,7 @@ import { Mentionable } from './mentionable.js';
 import { Outbox } from './outbox.js';
 import { Pager } from './pager.js';
 import { ReadPosition, unreadIn } from './read-position.js';
+import { mayModerate, roleAfter } from './roles.js';
 import { Typing } from './typing.js';
 
 /** @import { ClusterClient, Item, RoomInfo } from '../actor-cluster-client.js' */
@@ -24,7 +25,6 @@ import { Typing } from './typing.js';
  * @property {(failure: Failure) => void} failed Only for those that the conversation's own state does not show.
  */
 
-const ROLES = ['guest', 'member', 'moderator', 'owner'];
 const ROOM_PAGES = { kinds: ['message', 'created', 'joined', 'left', 'digest', 'did', 'pinned', 'blocked', 'erased'], pageSize: 50 };
 /** Most items of a conference are about its participants. */
 const CONFERENCE_PAGES = { kinds: ['message'], pageSize: 200 };
@@ -78,7 +78,7 @@ export class Conversation {
     this.pins = new Excerpt(before => client.pinnedMessages(room, { before }));
   }
 
-  get mayModerate() { return this.kind !== 'direct' && (this.isAdmin || this.role === 'moderator' || this.role === 'owner'); }
+  get mayModerate() { return mayModerate(this.kind, this.isAdmin ? 'owner' : this.role); }
 
   changed() { this.watcher?.changed(); }
 
@@ -218,13 +218,6 @@ export class Conversation {
     this.#owner.failed?.(failureOf(error));
   }
 }
-
-/**
- * @param {Item} item Of a room's stream.
- * @param {string | null} user
- * @param {string} role The user's, before the item.
- */
-export const roleAfter = ({ act = '', whom }, user, role) => (whom === user && ROLES.includes(act) ? act : role);
 
 /**
  * @param {unknown} error

@@ -11,12 +11,18 @@
 const SEND_EVERY_MS = 2000;
 
 /**
+ * @param {Item} item
+ * @param {number} after The read position.
+ * @param {string | null} me
+ */
+export const isUnread = (item, after, me) => item.seq > after && item.kind === 'message' && item.user !== me && !item.deleted;
+
+/**
  * @param {Item[]} items
  * @param {number} after
  * @param {string | null} me
  */
-export const unreadIn = (items, after, me) =>
-  items.filter(item => item.seq > after && item.kind === 'message' && item.user !== me && !item.deleted);
+export const unreadIn = (items, after, me) => items.filter(item => isUnread(item, after, me));
 
 /**
  * The position once the user has seen a part of the timeline; null if unread messages may lie above that part.

@@ -26,6 +26,12 @@ export function languageOf(element) {
   return primaryOf(tag || (preferredTags().find(preferred => CATALOGS.has(primaryOf(preferred))) ?? 'en'));
 }
 
+/**
+ * The catalog's entries for the server's error codes.
+ * @param {string} language
+ */
+export const errorsIn = language => Object.entries(CATALOGS.get(language) ?? {}).filter(([text]) => text.startsWith('error '));
+
 /** @param {string} tag A language without a catalog gets English. */
 export function wordsFor(tag) {
   const language = CATALOGS.has(primaryOf(tag)) ? primaryOf(tag) : 'en';

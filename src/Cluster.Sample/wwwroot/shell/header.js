@@ -2,11 +2,12 @@
 
 import { t, translatePage } from '../language.js';
 import { element } from '../room/dom.js';
+import { errorsIn } from '../room/words.js';
 import { ask } from './server.js';
 
 /** @typedef {{user: string | null, roles: string[]}} Visitor */
 
-await translatePage(language => `languages/${language}.json`);
+await translatePage(language => `languages/${language}.json`, errorsIn);
 
 /** @type {Promise<Visitor> | undefined} */
 let visitor;

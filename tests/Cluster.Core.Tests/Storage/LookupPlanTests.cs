@@ -1,0 +1,78 @@
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
+using ActorCluster.Tests.Shared;
+
+namespace ActorCluster.Tests.Storage;
+
+[Trait(Needs.Name, Needs.Postgres)]
+public sealed class LookupPlanTests : IDisposable
+{
+    private const int Rooms = 20_000;
+
+    private readonly PostgresServer _server = new();
+    private readonly TestStore _store;
+    private readonly StoreReader _reader;
+
+    public LookupPlanTests()
+    {
+        _server.Restart("autovacuum=off");
+        _store = new TestStore(_server.Store("public", "Maximum Pool Size=1"));
+        _reader = new StoreReader(_store.Address);
+    }
+
+    public void Dispose() => _server.Dispose();
+
+    [Fact]
+    public async Task Plans_that_were_made_for_small_tables_are_replaced_without_an_analysis()
+    {
+        using var filled = new FilledJournal(_store);
+        using var journal = new RoomJournal(_store.Address);
+        await filled.AddAsync("lobby", new JoinedEvent("ann"), new SaidEvent("bob", "Hello @ann"));
+        _store.Execute("ANALYZE");
+        for (var i = 0; i < 10; i++) await ListAsync(journal);
+        _store.Execute(
+            $"""
+            INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, message)
+                SELECT 'room/' || n, 1, FALSE, 0, '' FROM generate_series(1, {Rooms}) n;
+            INSERT INTO ac_member SELECT 'user' || n, 'room/' || n, 1, 0, 0 FROM generate_series(1, {Rooms}) n;
+            INSERT INTO ac_room_title SELECT 'room/' || n, '', '' FROM generate_series(1, {Rooms}) n;
+            INSERT INTO ac_room_data SELECT 'room/' || n, '', '' FROM generate_series(1, {Rooms}) n;
+            INSERT INTO ac_display_name SELECT 'user' || n, '' FROM generate_series(1, {Rooms}) n
+            """);
+        _store.Address.Postgres.Lookups.PlansKeptFor = TimeSpan.Zero;
+        var before = await BlocksReadAsync();
+
+        await ListAsync(journal);
+
+        Assert.InRange(await BlocksReadAsync() - before, 1, 200);
+    }
+
+    [Fact]
+    public async Task A_lookup_leaves_its_plan_on_the_connection_and_no_setting()
+    {
+        var lookup = new StoreStatement("SELECT current_setting(@name)", ("name", "enable_bitmapscan")) { IsLookup = true };
+
+        Assert.Equal(["off"], await _reader.ReadAsync(lookup, row => row.GetString(0)));
+        Assert.Equal(["on"], await _reader.ReadAsync(lookup with { IsLookup = false }, row => row.GetString(0)));
+        Assert.Equal(1, await NumberAsync("SELECT count(*) FROM pg_prepared_statements WHERE statement LIKE '%current_setting%'"));
+    }
+
+    private static async Task ListAsync(RoomJournal journal)
+    {
+        var listed = Assert.Single(await journal.Lists.OfAsync("ann"));
+        var rooms = await journal.Unread.WithCountsAsync("ann", [listed with { Unread = 1 }]);
+        Assert.Equal((1, 1), (await journal.Mentions.WithCountsAsync("ann", rooms)).Select(room => (room.Unread, room.Mentions)).Single());
+        Assert.Equal(2, (await journal.ReadAsync("lobby", 0, 50)).Count);
+        Assert.Single(await journal.Catalog.FindAsync("lobby"));
+    }
+
+    /// <summary>Of the pool's one connection. The statistics of a session are published when its statement ends.</summary>
+    private async Task<long> BlocksReadAsync()
+    {
+        await NumberAsync("SELECT CAST(1 AS BIGINT) FROM pg_stat_force_next_flush()");
+        return await NumberAsync(
+            "SELECT CAST(sum(heap_blks_hit + heap_blks_read + idx_blks_hit + idx_blks_read) AS BIGINT) FROM pg_statio_user_tables");
+    }
+
+    private async Task<long> NumberAsync(string sql) => (await _reader.ReadAsync(new StoreStatement(sql), row => row.GetInt64(0)))[0];
+}
