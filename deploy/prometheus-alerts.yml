@@ -72,6 +72,21 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} has less than 1 GB free, or is full within six hours."
 
+      - alert: ActorClusterOneCopy
+        # With one host name in front of the servers, only the past shows that there should be a standby.
+        expr: max by (job) (actorcluster_database_copies) < 2 and (max by (job) (actorcluster_database_hosts) > 1 or max by (job) (max_over_time(actorcluster_database_copies[7d])) > 1)
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: Commits have only one copy. Repair the standby before the primary fails too.
+
+      - alert: ActorClusterStandbyLags
+        expr: max by (job) (actorcluster_database_standby_lag_bytes) > 1e8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A standby lacks more than 100 MB of the write-ahead log.
+
       - alert: ActorClusterBackupOld
         expr: min by (job) (actorcluster_backup_age_seconds) > 26 * 3600
         for: 10m

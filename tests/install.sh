@@ -18,6 +18,11 @@ for group; do
       need postgresql "tests start database servers of their own" initdb /usr/lib/postgresql/*/bin/initdb
       need iptables "fault injection partitions networks" iptables
       need iproute2 "tests make network namespaces" ip
+      need patroni "it manages the mirror's databases" patroni
+      need etcd-server "it holds the mirror's votes" etcd
+      need etcd-client "it replaces a host of the mirror" etcdctl
+      need keepalived "it moves the mirror's address" keepalived
+      need curl "keepalived asks the nodes with it" curl
       need gcc "a small library gives nodes wrong clocks" cc tcc
       ;;
     system)

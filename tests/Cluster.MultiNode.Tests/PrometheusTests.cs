@@ -6,6 +6,7 @@ using ActorCluster.Cli;
 using ActorCluster.Client;
 using ActorCluster.Demo.Nodes;
 using ActorCluster.MultiNode.Tests.Nodes;
+using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.MultiNode.Tests;
 
@@ -60,9 +61,8 @@ public sealed partial class PrometheusTests : IAsyncDisposable
         await client.SayAsync("lobby", "Hello");
         Assert.Equal(0, await Tool.RunAsync(["backup", _cluster.Folder.At("backups"), "--store", _cluster.Store], TextWriter.Null, TextWriter.Null));
 
-        // Only a node with a feed handler has the one that is left out.
-        foreach (var metric in MetricName().Matches(File.ReadAllText(Rules)).Select(name => name.Value).Distinct().Except(["actorcluster_feed_lag_seconds"]))
-            await HasAsync(metric);
+        // Only a node with a feed handler, or on PostgreSQL, has those that are left out.
+        foreach (var metric in MetricsOfRules().Where(name => name != "actorcluster_feed_lag_seconds" && !IsOfPostgres(name))) await HasAsync(metric);
         await HasAsync("actorcluster_messages_total == 1 and actorcluster_client_connections == 1");
         await HasAsync("dotnet_process_memory_working_set_bytes and dotnet_process_cpu_count");
         await ShowsUsageAsync();
@@ -71,6 +71,33 @@ public sealed partial class PrometheusTests : IAsyncDisposable
         await _cluster[0].KillAsync();
         await HasAsync("""ALERTS{alertname="ActorClusterNodeDown"}""");
     }
+
+    [Fact]
+    public async Task A_node_shows_its_standby_and_warns_when_commits_have_one_copy()
+    {
+        using var primary = new PostgresServer();
+        using var standby = primary.Standby();
+        primary.Restart("synchronous_standby_names=*");
+        var store = $"{primary.ConnectionString};Host={primary.Host},{standby.Host}";
+        _cluster.Nodes.Add(_cluster.Add("node1", "--Metrics:Secret", Token, "--Cluster:Store:Sqlite=", $"--Cluster:Store:Postgres={store}"));
+        File.WriteAllText(_cluster.Folder.At("token"), Token);
+        await _cluster.StartAsync();
+        await using var prometheus = StartPrometheus();
+        foreach (var metric in MetricsOfRules().Where(IsOfPostgres)) await HasAsync(metric);
+        await HasAsync("actorcluster_database_copies == 2");
+        var usage = new Uri(_cluster[0].Clients, "/cluster/api/usage?user=operator");
+        Assert.Equal(["mirrored", "synchronous"], (await ReadAsync(usage))["databases"]!.AsArray().Select(row => (string?)row!["state"]));
+
+        standby.Stop();
+        primary.Restart();
+
+        await HasAsync("""ALERTS{alertname="ActorClusterOneCopy"} and on() actorcluster_node_findings > 0""");
+        Assert.Equal(["one copy"], (await ReadAsync(usage))["databases"]!.AsArray().Select(row => (string?)row!["state"]));
+    }
+
+    private static IEnumerable<string> MetricsOfRules() => MetricName().Matches(File.ReadAllText(Rules)).Select(name => name.Value).Distinct();
+
+    private static bool IsOfPostgres(string metric) => metric.StartsWith("actorcluster_database_", StringComparison.Ordinal);
 
     /// <summary>The other node shows the first one's figures.</summary>
     private async Task ShowsUsageAsync()

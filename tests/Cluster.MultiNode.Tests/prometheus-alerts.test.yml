@@ -20,6 +20,8 @@ tests:
       - { series: 'actorcluster_jobs_queued{job="actorcluster",instance="a"}', values: 3x120 }
       - { series: 'actorcluster_feed_lag_seconds{job="actorcluster",instance="a"}', values: 1x120 }
       - { series: 'actorcluster_search_backlog{job="actorcluster",instance="a"}', values: 10x120 }
+      - { series: 'actorcluster_database_copies{job="actorcluster",instance="a"}', values: 1x120 }
+      - { series: 'actorcluster_database_hosts{job="actorcluster",instance="a"}', values: 1x120 }
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 2h
@@ -104,3 +106,28 @@ tests:
           - { labels: '{alertname="ActorClusterFeedLags"}', value: 1 }
           - { labels: '{alertname="ActorClusterSearchLags"}', value: 1 }
           - { labels: '{alertname="ActorClusterDiskFillsUp"}', value: 1 }
+  - name: a mirror whose standby is far behind
+    interval: 1m
+    input_series:
+      - { series: 'actorcluster_database_copies{job="actorcluster",instance="a"}', values: 1x20 }
+      - { series: 'actorcluster_database_hosts{job="actorcluster",instance="a"}', values: 2x20 }
+      - { series: 'actorcluster_database_standby_lag_bytes{job="actorcluster",instance="a"}', values: 900000000x20 }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="ActorClusterOneCopy"}', value: 1 }
+          - { labels: '{alertname="ActorClusterStandbyLags"}', value: 1 }
+  - name: a standby behind one host name is lost
+    interval: 1m
+    input_series:
+      - { series: 'actorcluster_database_copies{job="actorcluster",instance="a"}', values: 2x10 1x10 }
+      - { series: 'actorcluster_database_hosts{job="actorcluster",instance="a"}', values: 1x21 }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="ActorClusterOneCopy"}', value: 1 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using ActorCluster.Diagnostics;
 using ActorCluster.Leases;
 using ActorCluster.Storage;
 
@@ -31,13 +32,15 @@ internal static class StatusVerb
             if (!running.Contains((long)controller["life"]!)) controller["holder"] = ""; // The row keeps the name of a node that has ended.
             controller.Remove("life");
         }
+        var replication = await Replication.ReadAsync(store.Db, store.Address).ConfigureAwait(false);
         var status = new JsonObject
         {
             ["store"] = StoreLocation.Describe(store.Address),
+            ["databases"] = replication?.ToRows() ?? [],
             ["members"] = members,
             ["controllers"] = controllers,
             ["leases"] = await store.RowsAsync("owner, count(*) AS held", LeaseTable.Name, $"WHERE until > {store.Address.Sql.NowMs} GROUP BY owner ORDER BY owner").ConfigureAwait(false),
-            ["findings"] = CheckVerb.Listed(await store.FindingsAsync().ConfigureAwait(false)),
+            ["findings"] = CheckVerb.Listed([.. replication?.Findings ?? [], .. await store.FindingsAsync().ConfigureAwait(false)]),
         };
         output.Show(status, people =>
         {

@@ -26,6 +26,7 @@ internal sealed class UsageViews(NodeState node, StoreSession db)
         {
             ["usage"] = Shown.Table(
                 node.Snapshot.Members.OrderBy(incarnation => incarnation.Name, StringComparer.Ordinal), incarnation => Row(incarnation.Name, newest.GetValueOrDefault(incarnation.Id))),
+            ["databases"] = (await Replication.ReadAsync(db, node.Store).ConfigureAwait(false))?.ToRows() ?? [],
             ["backup"] = Shown.Table(backup is null ? [] : (LastBackup[])[backup], last => new() { ["at"] = Shown.Time(last.At), ["folder"] = last.Folder }),
         };
     }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorCluster.Common;
 
 namespace ActorCluster.Backups;
 
@@ -21,7 +22,7 @@ internal sealed class BackupShelf(string folder)
     {
         foreach (var (left, _) in Folders(Unfinished).Where(f => now - f.At > GivenUpAfter)) Directory.Delete(left, recursive: true);
         var path = Path.Combine(folder, now.UtcDateTime.ToString(Time, CultureInfo.InvariantCulture) + Unfinished);
-        return (OperatingSystem.IsWindows() ? Directory.CreateDirectory(path) : Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute)).FullName;
+        return PrivateFolder.Create(path);
     }
 
     /// <summary>Returns its lasting name.</summary>

@@ -6,7 +6,10 @@ namespace ActorCluster.Diagnostics;
 
 internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) : StoreChecks(db, store)
 {
-    public override Task<List<Finding>> ServerAsync() => Db.ReadAsync(
+    public override async Task<List<Finding>> ServerAsync() =>
+        [.. await SettingsAsync().ConfigureAwait(false), .. (await Replication.ReadAsync(Db, Store).ConfigureAwait(false))?.Findings ?? []];
+
+    private Task<List<Finding>> SettingsAsync() => Db.ReadAsync(
         row => Finding.OfSettings(row.GetString(0) switch
         {
             "recovery" => PostgresHosts.ReadOnly,

@@ -19,6 +19,7 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
 
     private readonly long _began = node.Clock.GetTimestamp();
     private volatile LastBackup? _backup;
+    private volatile Replication? _replication;
 
     /// <summary>With the first digits of the commit, if the build names one.</summary>
     public static string Version { get; } =
@@ -34,6 +35,11 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
     {
         node.Meters.ShowGauge("disk.free", "By", "Free space on the disk of the SQLite file, or else of the data folder.", () => FreeDiskBytes());
         node.Meters.ShowGauge("backup.age", "s", "The age of the cluster's last backup.", () => (node.Clock.GetUtcNow() - _backup?.At)?.TotalSeconds);
+        node.Meters.ShowGauge("database.copies", "{copy}", "2 while a standby confirms each commit, else 1.", () => _replication?.Copies);
+        node.Meters.ShowGauge("database.hosts", "{host}", "The hosts that the connection string names.", () => _replication?.Hosts);
+        node.Meters.ShowGauge(
+            "database.standby.lag", "By", "The write-ahead log that the slowest standby lacks.",
+            () => _replication?.Standbys?.Max(standby => (long?)standby.LagBytes));
         context.WhileServing.Start(stop => SampleAsync(membership, stop), context.Log);
     }
 
@@ -66,6 +72,7 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
         try
         {
             _backup = await node.AdminLine.ReadAsync(db => BackupFolder.LastAsync(node.Store, db)).ConfigureAwait(false);
+            _replication = await node.AdminLine.ReadAsync(db => Replication.ReadAsync(db, node.Store)).ConfigureAwait(false);
             await node.AdminLine.TransactAsync(db => new UsageTable(node.Store, db).AddAsync(sample)).ConfigureAwait(false);
         }
         catch (StoreUnavailableException)

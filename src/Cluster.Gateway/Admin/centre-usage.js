@@ -47,6 +47,8 @@ export const FIGURES = {
   cpu: { label: () => t('CPU'), format: formatter({ style: 'percent', maximumFractionDigits: 0 }) },
   memoryMb: { label: () => t('Memory'), format: size },
   freeDiskMb: { label: () => t('Free disk'), format: size },
+  lagBytes: { label: () => t('Lag'), format: formatter({ style: 'unit', unit: 'byte' }) },
+  lagMs: { label: () => t('Latency of commits'), format: milliseconds },
 };
 
 /**

@@ -34,6 +34,11 @@ async function call(url, options) {
   }
 }
 
+function alarmOf({ storeFault, databases = [] }) {
+  if (storeFault) return t('The database is unavailable: {reason} What you see may be old.', { reason: storeFault });
+  return databases[0]?.state === 'one copy' ? t('Commits have only one copy. Repair the standby before the primary fails too.') : '';
+}
+
 function listen() {
   const source = new EventSource(urlOf('live'));
   let silence = setTimeout(again, SILENT_AFTER_MS);
@@ -44,7 +49,8 @@ function listen() {
     if (!news) return;
     overview = { ...overview, storeFault: '', ...news };
     write($('live'), t('Live from {node}', { node: overview.node }));
-    write($('alarm'), overview.storeFault && t('The database is unavailable: {reason} What you see may be old.', { reason: overview.storeFault }));
+    write($('alarm'), alarmOf(overview));
+    $('databases').hidden = !overview.databases?.length;
     draw();
   };
 

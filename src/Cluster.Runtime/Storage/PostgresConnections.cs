@@ -45,7 +45,7 @@ internal sealed class PostgresConnections : IDisposable
     {
         if (Volatile.Read(ref _abandoned) >= AbandonedMax)
             throw new NpgsqlException($"{AbandonedMax} statements still wait for the database's answer.");
-        if (Hosts.Current is { } known)
+        if (Hosts.Current is { HasFailed: false } known)
         {
             try
             {
@@ -53,7 +53,7 @@ internal sealed class PostgresConnections : IDisposable
             }
             catch (Exception cause) when (Hosts.AreSeveral && StoreErrors.IsOfTheStore(cause))
             {
-                // The search asks this host again, and reports why no host can be used.
+                known.HasFailed = true; // The search asks this host again, and reports why no host can be used.
             }
         }
 

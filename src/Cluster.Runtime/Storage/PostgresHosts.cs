@@ -13,8 +13,11 @@ internal sealed class PostgresHosts
         "The database takes no writes: it is a standby, or in recovery, or default_transaction_read_only is on. "
         + "Promote it or turn that off, or name the primary too (Host=db1,db2).";
 
-    /// <summary>How long a host that takes writes waits for the answer of one that is listed before it.</summary>
+    /// <summary>So long after a search began, a host that takes writes waits for the answer of one that is listed before it.</summary>
     private static readonly TimeSpan Precedence = TimeSpan.FromSeconds(1);
+
+    /// <summary>While a host is silent, the others are asked again so often, since one of them may be about to be promoted.</summary>
+    private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMilliseconds(250);
 
     private readonly Lock _lock = new();
     private readonly Func<string, Task<NpgsqlConnection>> _open;
@@ -50,11 +53,17 @@ internal sealed class PostgresHosts
     {
         // The host in use comes first: if it has recovered, a promoted standby beside it is another database.
         var hosts = _hosts.OrderBy(host => host != _current?.Host).ToList();
-        var probes = hosts.ConvertAll(ProbeAsync);
+        var precedence = Task.Delay(Precedence);
+        var first = hosts.ConvertAll(ProbeAsync);
+        var isOver = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var until = Task.WhenAny(Task.WhenAll(first), isOver.Task);
+        var probes = hosts.Zip(first, (host, probe) => ProbeAgainAsync(host, probe, until)).ToList();
         await foreach (var probe in Task.WhenEach(probes).ConfigureAwait(false))
         {
             if (probe.Result is not null) continue;
-            await Task.WhenAny(Task.WhenAll(probes.Take(probes.IndexOf(probe))), Task.Delay(Precedence)).ConfigureAwait(false);
+            await Task.WhenAny(Task.WhenAll(first.Take(probes.IndexOf(probe))), precedence).ConfigureAwait(false);
+            isOver.SetResult();
+            await Task.WhenAll(probes.Where((_, i) => first[i] is { IsCompleted: true, Result: null })).ConfigureAwait(false);
             return Choose(hosts[probes.FindIndex(p => p is { IsCompleted: true, Result: null })]);
         }
 
@@ -66,10 +75,24 @@ internal sealed class PostgresHosts
     private Choice Choose(string host)
     {
         var before = _current;
-        if (before?.Host == host) return before;
+        if (before?.Host == host)
+        {
+            before.HasFailed = false;
+            return before;
+        }
+
         var choice = _current = new Choice(host);
         before?.Leave();
         return choice;
+    }
+
+    /// <summary>Asks a standby again until it takes writes, or the search is over. Returns the last answer.</summary>
+    private async Task<Exception?> ProbeAgainAsync(string host, Task<Exception?> first, Task until)
+    {
+        var failure = await first.ConfigureAwait(false);
+        while (failure?.Message == ReadOnly && await Task.WhenAny(until, Task.Delay(AskAgainAfter)).ConfigureAwait(false) != until)
+            failure = await ProbeAsync(host).ConfigureAwait(false);
+        return failure;
     }
 
     /// <returns>Why the host cannot be used; null if it can.</returns>
@@ -94,6 +117,9 @@ internal sealed class PostgresHosts
         private (long Id, CancellationTokenSource Left)? _server;
 
         public string Host => host;
+
+        /// <summary>A connection to it has failed, and no search has confirmed it since. New sessions do not wait for it alone.</summary>
+        public bool HasFailed { get; set; }
 
         /// <summary>Cancelled when another host has taken its place: nothing more may be sent to this one.</summary>
         public CancellationToken Left => _left.Token;

@@ -25,12 +25,12 @@ internal sealed class Crowd : IAsyncDisposable
     public ConcurrentQueue<string> Errors { get; } = [];
 
     /// <summary>All users are in their rooms and talk. Their first node is another for each.</summary>
-    public static async Task<Crowd> GatherAsync(IReadOnlyList<Uri> hosts, int users, TimeSpan pause)
+    public static async Task<Crowd> GatherAsync(IReadOnlyList<Uri> hosts, int users, TimeSpan pause, bool isImpatient = true)
     {
         var crowd = new Crowd();
         for (var i = 0; i < users; i++)
         {
-            var user = new User(i, [.. hosts.Select((_, n) => hosts[(i + n) % hosts.Count])], crowd);
+            var user = new User(i, [.. hosts.Select((_, n) => hosts[(i + n) % hosts.Count])], crowd, isImpatient ? SilenceLimit : null);
             crowd._users.Add(user);
             await user.JoinAsync();
         }
@@ -94,13 +94,13 @@ internal sealed class Crowd : IAsyncDisposable
         private readonly Crowd _crowd;
         private long _answeredAt;
 
-        public User(int number, IReadOnlyList<Uri> hosts, Crowd crowd)
+        public User(int number, IReadOnlyList<Uri> hosts, Crowd crowd, TimeSpan? silenceLimit)
         {
             _crowd = crowd;
             var name = string.Create(CultureInfo.InvariantCulture, $"user{number}");
             _rooms = ["all", string.Create(CultureInfo.InvariantCulture, $"pair{number / 2}"), $"of-{name}"];
             History = new(name, crowd.Observed);
-            _client = new(name, hosts, History, static _ => { }, SilenceLimit);
+            _client = new(name, hosts, History, static _ => { }, silenceLimit);
         }
 
         public ClientHistory History { get; }

@@ -1,4 +1,5 @@
 using ActorCluster.Demo;
+using ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
@@ -13,7 +14,15 @@ internal static class NemesisCommand
             var options = NemesisOptions.Parse(arguments);
             if (options.Inside is not { } folder) return await Sandbox.RunAsync(options, arguments);
             EndWithInput();
-            return await NemesisRun.RunAsync(options, folder, await NemesisNetwork.BuildAsync(options.Nodes));
+            var network = await NemesisNetwork.BuildAsync(options.Nodes);
+            var report = options.Scenario == MirrorRun.Scenario
+                ? await MirrorRun.RunAsync(options, folder, network)
+                : await NemesisRun.RunAsync(options, folder, network);
+            await NemesisJson.SaveAsync(folder, report);
+            foreach (var finding in report.Findings) await Console.Error.WriteLineAsync($"nemesis: {finding}");
+            if (report.Auctions is not null) Console.WriteLine(report.Auctions);
+            Console.WriteLine(options.Json ? NemesisJson.OneLine(report) : Summary(report));
+            return report.IsClean ? 0 : 1;
         }
         catch (Exception cause) when (cause is FormatException or CouldNotRunException or InvalidOperationException)
         {
@@ -21,6 +30,11 @@ internal static class NemesisCommand
             return 2;
         }
     }
+
+    private static string Summary(NemesisReport report) =>
+        $"{report.Faults} faults in {report.Seconds:0} s (seed {report.Seed}): {report.Acknowledged} of {report.Sent} messages acknowledged, "
+        + $"{report.Lost} lost, {report.Duplicates} duplicates, {report.OutOfOrder} out of order, longest recovery {report.MaxRecoveryMs} ms, "
+        + $"{report.FeedEvents} events in the feed, {report.Violations} violations.";
 
     // A parent that was killed can say nothing; its end of the pipe closes all the same.
     private static void EndWithInput() => new Thread(() =>

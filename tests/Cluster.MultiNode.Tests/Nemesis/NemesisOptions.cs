@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorCluster.MultiNode.Tests.Nemesis.Auctions;
+using ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
@@ -78,9 +79,9 @@ internal sealed record NemesisOptions
                 "--scenario" => Next() switch
                 {
                     AuctionHouse.Scenario => options with { HasAuctions = true },
-                    var name when Scenarios.All.ContainsKey(name) => options with { Scenario = name },
+                    var name when name == MirrorRun.Scenario || Scenarios.All.ContainsKey(name) => options with { Scenario = name },
                     var name => throw new FormatException(
-                        $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, {AuctionHouse.Scenario}."),
+                        $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, {AuctionHouse.Scenario}, {MirrorRun.Scenario}."),
                 },
                 "--existing-cluster" => options with
                 {
@@ -101,6 +102,8 @@ internal sealed record NemesisOptions
                 : throw new FormatException($"{arguments[i - 1]} is '{arguments[i]}'; give {least} to {most}.");
         }
         if (options is { Scenario: Switchover.Name, ExistingCluster: not null }) throw new FormatException("The scenario switchover needs the sample server.");
+        if (options is { Scenario: MirrorRun.Scenario } and not { Nodes: 3, ExistingCluster: null, Settings: [] })
+            throw new FormatException("The scenario mirror runs the generated files, so it takes no --nodes, --set or --existing-cluster.");
         if (options is { HasAuctions: true } and not { Before: null, ExistingCluster: null })
             throw new FormatException("The scenario auctions has its own server, so it takes neither --before nor --existing-cluster.");
         return options is { Before: not null, Scenario: not null } and not { Scenario: "rolling", Runs: 1 }

@@ -66,6 +66,9 @@ internal sealed record NemesisReport
     /// <summary>Of a scenario: how long users waited in each run, ascending.</summary>
     public IReadOnlyList<long>? ServedMs { get; init; }
 
+    /// <summary>Of a mirror: the longest wait of a user in each step, by its kind.</summary>
+    public SortedDictionary<string, List<long>>? WaitsMs { get; init; }
+
     public long? P50Ms => ServedMs?[ServedMs.Count / 2];
 
     public long? MaxMs => ServedMs?[^1];

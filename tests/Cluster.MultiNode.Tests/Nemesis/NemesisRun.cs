@@ -37,18 +37,10 @@ internal sealed class NemesisRun : IAsyncDisposable
 
     private Arena Arena { get; }
 
-    /// <returns>0 clean, 1 not.</returns>
-    public static async Task<int> RunAsync(NemesisOptions options, string folder, NemesisNetwork network)
+    public static async Task<NemesisReport> RunAsync(NemesisOptions options, string folder, NemesisNetwork network)
     {
         await using var run = await StartAsync(options, folder, network);
-        var report = await run.RunAsync();
-        await NemesisJson.SaveAsync(folder, report);
-        foreach (var finding in report.Findings) await Console.Error.WriteLineAsync($"nemesis: {finding}");
-        if (report.Auctions is not null) Console.WriteLine(report.Auctions);
-        Console.WriteLine(options.Json
-            ? NemesisJson.OneLine(report)
-            : string.Create(CultureInfo.InvariantCulture, $"{report.Faults} faults in {report.Seconds:0} s (seed {report.Seed}): {report.Acknowledged} of {report.Sent} messages acknowledged, {report.Lost} lost, {report.Duplicates} duplicates, {report.OutOfOrder} out of order, longest recovery {report.MaxRecoveryMs} ms, {report.FeedEvents} events in the feed, {report.Violations} violations."));
-        return report.IsClean ? 0 : 1;
+        return await run.RunAsync();
     }
 
     public async ValueTask DisposeAsync()

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using ActorCluster.Demo;
+using ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
@@ -26,7 +27,8 @@ internal static class Sandbox
             if (probe.ExitCode != 0) throw new CouldNotRunException($"No network of its own can be made ({(await error).Trim().ReplaceLineEndings(" ")}). Run it as root or as one who may use sudo, with iproute2 and iptables installed.");
         }
         var folder = Directory.CreateTempSubdirectory("actorcluster-nemesis-").FullName;
-        using var inside = Start(["dotnet", typeof(Sandbox).Assembly.Location, "nemesis", .. arguments, "--seed", $"{options.Seed}", "--inside", folder], tied: true);
+        string[] program = ["env", $"SSL_CERT_FILE={MirrorSite.AuthorityIn(folder)}", "dotnet", typeof(Sandbox).Assembly.Location];
+        using var inside = Start([.. program, "nemesis", .. arguments, "--seed", $"{options.Seed}", "--inside", folder], tied: true);
         void End(PosixSignalContext context)
         {
             context.Cancel = true;

@@ -1,0 +1,69 @@
+using System.Security.Cryptography;
+using System.Text.RegularExpressions;
+
+namespace ActorCluster.Cli.Mirror;
+
+/// <summary>The files of each host: the templates with its values, and its certificates. The witness gets no password.</summary>
+/// <param name="plan">The hosts.</param>
+/// <param name="authority">Issues their certificates.</param>
+/// <param name="secret">The value of <c>Cluster:Secret</c>.</param>
+internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority authority, string secret)
+{
+    private static readonly string[] s_ofAll = ["install.sh", "etcd.env", "actorcluster-etcd.service"];
+
+    private static readonly string[] s_ofServers =
+    [
+        "patroni.yml", "create.sql", "actorcluster-patroni.service", "keepalived.conf", "actorcluster-address.service",
+        "node.env", "node.conf", "postgres", "actorcluster@.service",
+    ];
+
+    private readonly (string Certificate, string Key) _web = authority.ForSite(plan.Address, plan.Site);
+
+    private readonly Dictionary<string, string> _shared = new()
+    {
+        ["address"] = $"{plan.Address}",
+        ["site"] = plan.Site,
+        ["router"] = $"{Math.Max(1, (int)plan.Address.GetAddressBytes()[^1])}", // It differs between the mirrors of one network.
+        ["servers"] = string.Join(',', plan.Servers.Select(host => host.Address)),
+        ["members"] = string.Join(',', plan.Hosts.Select(host => $"{host.Name}=https://{host.Address}:2380")),
+        ["witness"] = $"{plan.Witness.Address}",
+        ["database_password"] = NewSecret(),
+        ["replicator_password"] = NewSecret(),
+        ["rewinder_password"] = NewSecret(),
+    };
+
+    public static string NewSecret() => RandomNumberGenerator.GetHexString(48, lowercase: true);
+
+    /// <summary>Each file's text by its name.</summary>
+    public Dictionary<string, string> Of(MirrorHost host)
+    {
+        var values = new Dictionary<string, string>(_shared)
+        {
+            ["name"] = host.Name,
+            ["host"] = $"{host.Address}",
+            ["other"] = $"{plan.Servers.First(server => server != host).Address}",
+            ["peers"] = string.Join(',', plan.Hosts.Where(peer => peer != host).Select(peer => $"https://{peer.Address}:2379")),
+        };
+        var files = (host == plan.Witness ? s_ofAll : [.. s_ofAll, .. s_ofServers]).ToDictionary(
+            name => name, name => Placeholder().Replace(Template(name), match => values[match.Groups[1].Value]));
+        var own = authority.ForHost(host.Address);
+        files["ca.crt"] = authority.Certificate;
+        files["host.crt"] = own.Certificate;
+        files["host.key"] = own.Key;
+        if (host == plan.Witness) return files;
+        files["web.crt"] = _web.Certificate;
+        files["web.key"] = _web.Key;
+        files["secret"] = secret;
+        return files;
+    }
+
+    /// <summary>With the line ends of Linux, also if the tool was built on Windows.</summary>
+    private static string Template(string name)
+    {
+        using var reader = new StreamReader(typeof(MirrorFiles).Assembly.GetManifestResourceStream($"mirror/{name}")!);
+        return reader.ReadToEnd().ReplaceLineEndings("\n");
+    }
+
+    [GeneratedRegex("@([a-z_]+)@")]
+    private static partial Regex Placeholder();
+}

@@ -1,0 +1,92 @@
+scope: actorcluster
+name: "@name@"
+
+restapi:
+  listen: @host@:8008
+  connect_address: @host@:8008
+  cafile: /etc/actorcluster/ca.crt
+  certfile: /etc/actorcluster/host.crt
+  keyfile: /etc/actorcluster/patroni/host.key
+  verify_client: required
+ctl:
+  cacert: /etc/actorcluster/ca.crt
+  certfile: /etc/actorcluster/host.crt
+  keyfile: /etc/actorcluster/patroni/host.key
+# Not "etcd3": with that API, a former primary of Patroni 3.0.2 can take the lock back after a partition, and commits are lost.
+etcd:
+  # Never the other server's member, which may die together with the primary.
+  hosts: @host@:2379,@witness@:2379
+  use_proxies: true
+  protocol: https
+  cacert: /etc/actorcluster/ca.crt
+  cert: /etc/actorcluster/host.crt
+  key: /etc/actorcluster/patroni/host.key
+
+bootstrap:
+  # Stored in etcd at the first start. Change it later by: patronictl edit-config
+  dcs:
+    # Seconds. Patroni 3.2 and newer raise ttl to 20.
+    ttl: 6
+    loop_wait: 1
+    retry_timeout: 2
+    # Only a standby that has confirmed every commit is promoted. Without one, the primary goes on alone.
+    synchronous_mode: true
+    # The primary stays while it reaches the standby, even if etcd does not answer.
+    failsafe_mode: true
+    # A crashed PostgreSQL is replaced by the standby, which is faster than its recovery.
+    primary_start_timeout: 0
+    postgresql:
+      use_pg_rewind: true
+      parameters:
+        # The standby can be away for so much write-ahead log, and no more is kept for it.
+        wal_keep_size: 4GB
+        max_slot_wal_keep_size: 4GB
+        # Commits wait so long for a standby that has fallen silent.
+        wal_sender_timeout: 4s
+        wal_receiver_timeout: 4s
+        wal_retrieve_retry_interval: 1s
+  initdb:
+    - encoding: UTF8
+    - locale: C.UTF-8
+    - data-checksums
+  post_bootstrap: /etc/actorcluster/patroni/bin/psql --quiet --set ON_ERROR_STOP=1 --file /etc/actorcluster/patroni/create.sql
+
+postgresql:
+  listen: @host@:5432
+  connect_address: @host@:5432
+  data_dir: /var/lib/actorcluster-postgres/data
+  bin_dir: /etc/actorcluster/patroni/bin
+  pgpass: /run/actorcluster-postgres/pgpass
+  use_unix_socket: true
+  use_unix_socket_repl: true
+  basebackup:
+    checkpoint: fast
+  # The primary has all that was acknowledged, so a former primary that cannot be rewound is copied again.
+  remove_data_directory_on_rewind_failure: true
+  authentication:
+    superuser:
+      username: postgres
+    replication:
+      username: replicator
+      password: "@replicator_password@"
+      sslmode: verify-full
+      sslrootcert: /etc/actorcluster/ca.crt
+    rewind:
+      username: rewinder
+      password: "@rewinder_password@"
+      sslmode: verify-full
+      sslrootcert: /etc/actorcluster/ca.crt
+  parameters:
+    unix_socket_directories: /run/actorcluster-postgres
+    password_encryption: scram-sha-256
+    ssl: "on"
+    ssl_cert_file: /etc/actorcluster/host.crt
+    ssl_key_file: /etc/actorcluster/patroni/host.key
+  pg_hba:
+    - local all postgres peer
+    - local replication replicator scram-sha-256
+    - hostssl all,replication actorcluster,replicator,rewinder @host@/32 scram-sha-256
+    - hostssl all,replication actorcluster,replicator,rewinder @other@/32 scram-sha-256
+
+watchdog:
+  mode: "off"
