@@ -102,7 +102,7 @@ case ${tier:-first} in
 the packed examples, real time limits, and the linters."
     ;;
   system | all)
-    prepare_system faults system $media
+    prepare_system faults system s3 $media
     classic_tests
     build
     system_tier
@@ -110,7 +110,7 @@ the packed examples, real time limits, and the linters."
     finish
     ;;
   long)
-    prepare_system faults long media
+    prepare_system faults long s3 media
     build
     for name in MultiNode Media; do run_tests $name Duration=long; done
     rows=$($bench list) && [ -n "$rows" ] || fail "the bench does not list its rows."

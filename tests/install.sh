@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs from Debian or Ubuntu what the system tests need and this machine lacks. It says what first, and starts and enables no service.
-# tests/install.sh GROUP...: "faults" for fault injection, "system", "media" for Janus and Chromium, "long".
+# tests/install.sh GROUP...: "faults" for fault injection, "system", "s3" for SeaweedFS, "media" for Janus and Chromium, "long".
 set -u
 PATH=$PATH:/usr/sbin
 
@@ -11,6 +11,13 @@ need() { # package, why, the programs of which one is enough
   case " ${missing[*]:-} " in *" $1 "*) return ;; esac
   missing+=("$1")
   reasons+=$(printf '\n  %-14s %s' "$1" "$2")
+}
+install_seaweedfs() { # Debian has no package of it.
+  local folder=$HOME/.cache/actorcluster/seaweedfs
+  { command -v weed >/dev/null 2>&1 || [ -x "$folder/bin/weed" ]; } && return
+  echo "SeaweedFS, the tests' S3 server, is missing. It will be installed from conda-forge into $folder."
+  micromamba create --yes --quiet --prefix "$folder" --channel conda-forge seaweedfs >/dev/null ||
+    { echo "install: Install micromamba, or put the program weed of SeaweedFS on the PATH, and run the tests again." >&2; exit 1; }
 }
 for group; do
   case $group in
@@ -44,7 +51,8 @@ for group; do
       need coturn "browsers reach a conference through it" turnserver
       need firefox-esr "it meets Chromium in a conference" firefox-esr
       ;;
-    *) echo "install: '$group' is not known; there are faults, system, media and long." >&2; exit 2 ;;
+    s3) install_seaweedfs ;;
+    *) echo "install: '$group' is not known; there are faults, system, s3, media and long." >&2; exit 2 ;;
   esac
 done
 [ ${#missing[@]} -gt 0 ] || exit 0

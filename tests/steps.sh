@@ -50,7 +50,7 @@ run_benches() { # rows
   local line row
   for row; do
     line=$(timeout --kill-after=5 180 $bench "$row" --seconds 1 --runs 1 --rooms 20 --nodes 2 --connections 1000 --messages 20000 \
-      --users 40 --json 2>"$logs/bench" | tail -n 1)
+      --users 40 --megabytes 20 --json 2>"$logs/bench" | tail -n 1)
     if [[ $line == "{\"bench\":\"$row\",\"value\":"[0-9]* ]]; then
       echo "bench $row runs"
       passed=$((passed + 1))

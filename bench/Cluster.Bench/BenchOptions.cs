@@ -19,7 +19,8 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
 {
     public const string Usage = "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] " +
         "[--runs R=5] [--warm-up S] [--nodes 3] [--kill K] [--awake N] [--shape small|medium|large] [--connections N=100000] " +
-        "[--messages N] [--users N] [--unread N] [--released] [--server FILE] [--no-index] [--peer] [--postgres] [--input FILE] [--json]";
+        "[--megabytes N=2048] [--messages N] [--users N] [--unread N] [--released] " +
+        "[--server FILE] [--no-index] [--peer] [--postgres] [--input FILE] [--json]";
 
     /// <summary>The rooms of a row that has WebSocket clients.</summary>
     public Shape Shape { get; init; } = Shape.Medium;
@@ -32,6 +33,9 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
 
     /// <summary>The size of the history in <c>rooms</c>, <c>journal</c>, <c>search</c> and <c>erasure</c>; null for their own.</summary>
     public int? Messages { get; init; }
+
+    /// <summary>The size of the file in the rows <c>files*</c>.</summary>
+    public int Megabytes { get; init; } = 2_048;
 
     /// <summary>The users of the rows <c>office*</c>; null for their own number.</summary>
     public int? Users { get; init; }
@@ -73,6 +77,7 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
                 "--awake" => options with { Awake = Number(argument, Value(), 1, 100_000) },
                 "--connections" => options with { Connections = Number(argument, Value(), 10, 1_000_000) },
                 "--messages" => options with { Messages = Number(argument, Value(), 10_000, 100_000_000) },
+                "--megabytes" => options with { Megabytes = Number(argument, Value(), 1, 65_536) },
                 "--users" => options with { Users = Number(argument, Value(), 20, 100_000) },
                 "--unread" => options with { Unread = Number(argument, Value(), 0, 10_000) },
                 "--released" => options with { Released = true },

@@ -4,6 +4,7 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using ActorCluster.Cli.Verbs;
 using ActorCluster.Common;
+using ActorCluster.Entities;
 using ActorCluster.Hosting;
 
 namespace ActorCluster.Cli;
@@ -18,7 +19,7 @@ internal static class Tool
         {
             if (FormerTool.IsMeant(words)) return await FormerTool.RunAsync(words).ConfigureAwait(false);
             var root = new RootCommand("Manages a cluster and its database.") { ExplainVerb.Make(), StatusVerb.Make(), CheckVerb.Make(), Version() };
-            foreach (var verb in NodeVerbs.Make().Concat([SettingsVerb.Make(), ImportVerb.Make(), MirrorVerb.Make(), .. BackupVerbs.Make()])) root.Add(verb);
+            foreach (var verb in NodeVerbs.Make().Concat([SettingsVerb.Make(), ImportVerb.Make(), MirrorVerb.Make(), FilesVerb.Make(), .. BackupVerbs.Make()])) root.Add(verb);
             foreach (var (name, does) in FormerTool.Verbs) root.Add(new Command(name, $"Classic engine: {does}"));
             root.Add(Output.Json);
             root.Add(FormerTool.Flag);
@@ -35,7 +36,7 @@ internal static class Tool
         {
             return await FormerTool.RunAsync(words).ConfigureAwait(false);
         }
-        catch (Exception refusal) when (refusal is RefusalException or ClusterStartException)
+        catch (Exception refusal) when (refusal is RefusalException or ClusterStartException or HostException)
         {
             await error.WriteLineAsync($"actorcluster: {Output.Plain(refusal.Message)}").ConfigureAwait(false);
             return ExitCodes.Refused;

@@ -232,6 +232,7 @@ internal sealed class ClientSession
     private void Bye(List<ClientEffect> effects)
     {
         _lastByeCode = _frame.Code;
+        if (_frame.Code == ErrorCodes.NotServing) _hosts.Answered();
         if (_frame.Code == ErrorCodes.NoUser && UsesEarlierToken)
         {
             Disconnect(EarlierTokenRejected, effects);

@@ -21,8 +21,8 @@ public sealed partial class ClusterClient
     /// <param name="room">A room that the user has joined; conferences have no files.</param>
     /// <param name="name">What it is called, at most 255 characters. A path before it is left out.</param>
     /// <param name="content">
-    /// From where it stands to its end, 1 byte to 25 MB. It must be able to seek, since it is sent again where a node fails; it
-    /// is left open.
+    /// From where it stands to its end, 1 byte to the server's limit. It must be able to seek, since it is sent again where a
+    /// node fails; it is left open.
     /// </param>
     /// <param name="cancel">Ends the sending.</param>
     /// <returns>The file, for <see cref="SayAsync(string, string, IReadOnlyCollection{RoomFile}, long, CancellationToken)"/>.</returns>

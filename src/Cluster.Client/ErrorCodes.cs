@@ -90,7 +90,7 @@ public static class ErrorCodes
     /// </summary>
     public const string NoSuchFile = "NoSuchFile";
 
-    /// <summary>A file has more than 25 MB, or is longer than was announced.</summary>
+    /// <summary>A file is over the server's limit, or is longer than was announced.</summary>
     public const string FileTooLarge = "FileTooLarge";
 
     /// <summary>A file has no content.</summary>

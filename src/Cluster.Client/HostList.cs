@@ -17,6 +17,7 @@ internal sealed class HostList(IReadOnlyList<Uri> given, TimeSpan connectTimeout
     private List<Uri> _hosts = Distinct(given);
     private int _next;
     private int _tried;
+    private int _answered;
 
     /// <summary>The host tried last; null before the first attempt.</summary>
     public Uri? Current { get; private set; }
@@ -29,7 +30,8 @@ internal sealed class HostList(IReadOnlyList<Uri> given, TimeSpan connectTimeout
     {
         var isNewRound = _tried > 0 && _tried % _hosts.Count == 0;
         var half = isNewRound ? Doubled(FirstPause, Rounds - 1, LongestPause) / 2 : TimeSpan.Zero;
-        var limit = Doubled(connectTimeout, Rounds, connectTimeout > LongestLimit ? connectTimeout : LongestLimit);
+        var silentRounds = Math.Max(0, _tried - _answered) / _hosts.Count;
+        var limit = Doubled(connectTimeout, silentRounds, connectTimeout > LongestLimit ? connectTimeout : LongestLimit);
         Current = _hosts[_next];
         _tried++;
         _next = (_next + 1) % _hosts.Count;
@@ -44,7 +46,10 @@ internal sealed class HostList(IReadOnlyList<Uri> given, TimeSpan connectTimeout
     }
 
     /// <summary>A connection held long enough that the next loss starts a new round.</summary>
-    public void Settled() => _tried = 0;
+    public void Settled() => _tried = _answered = 0;
+
+    /// <summary>The host has answered in time that it cannot serve, so that attempt does not lengthen the limit.</summary>
+    public void Answered() => _answered++;
 
     /// <summary>
     /// Takes the server's list; the given hosts stay behind it. The next one is the one after the current. Where the server names a given
@@ -58,6 +63,7 @@ internal sealed class HostList(IReadOnlyList<Uri> given, TimeSpan connectTimeout
         _hosts = Distinct([.. hosts.Select(AsGiven), .. given]);
         _next = (IndexOf(Current) + 1) % _hosts.Count; // Not in the list, as behind a load balancer: -1 + 1 is its first.
         _tried = tried;
+        _answered = 0;
     }
 
     private static TimeSpan Doubled(TimeSpan first, int times, TimeSpan most)

@@ -1,4 +1,5 @@
 using ActorCluster.Common;
+using ActorCluster.Files;
 using ActorCluster.Gateway;
 using ActorCluster.Hosting;
 using ActorCluster.Sample;
@@ -52,6 +53,7 @@ static WebApplication Build(string[] args)
     });
     builder.Services.AddSignIn(builder.Configuration);
     builder.Services.AddOperators();
+    builder.Services.AddS3FileStore();
     var telemetry = new SampleTelemetry(builder.Configuration);
     telemetry.AddTo(builder.Services);
     builder.Services.AddAkka("collab", akka => akka

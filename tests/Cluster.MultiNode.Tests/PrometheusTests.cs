@@ -79,7 +79,7 @@ public sealed partial class PrometheusTests : IAsyncDisposable
         using var standby = primary.Standby();
         primary.Restart("synchronous_standby_names=*");
         var store = $"{primary.ConnectionString};Host={primary.Host},{standby.Host}";
-        _cluster.Nodes.Add(_cluster.Add("node1", "--Metrics:Secret", Token, "--Cluster:Store:Sqlite=", $"--Cluster:Store:Postgres={store}"));
+        _cluster.Nodes.Add(_cluster.Add("node1", "--Metrics:Secret", Token, "--Cluster:Store:Sqlite", null, "--Cluster:Store:Postgres", store));
         File.WriteAllText(_cluster.Folder.At("token"), Token);
         await _cluster.StartAsync();
         await using var prometheus = StartPrometheus();

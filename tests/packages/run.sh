@@ -35,7 +35,7 @@ readme() { # folder, reference
 }
 build() { dotnet build "$@" -c Release -v quiet --nologo; }
 
-solution packed "$root"/src/Cluster.{Runtime,Core,Gateway,SignalR,Client,Testing,Cli}/*.csproj
+solution packed "$root"/src/Cluster.{Runtime,Core,Gateway,SignalR,Client,Testing,Files.S3,Cli}/*.csproj
 dotnet pack packed.slnx -c Release --no-build -o feed -v quiet --nologo >pack 2>&1 ||
   { cat pack >&2; echo "packages: the projects do not pack." >&2; exit 1; }
 version=$(basename feed/ActorCluster.Gateway.*.nupkg .nupkg | sed 's/ActorCluster.Gateway.//')
@@ -58,17 +58,17 @@ readme readers/FromPackages "$(ours Gateway)"
 sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
 project readers/Runtime "$(ours Runtime)"
 cp "$here/RuntimeOnly.cs" readers/Runtime
-project readers/Manual "$(ours Gateway SignalR)
+project readers/Manual "$(ours Gateway SignalR Files.S3)
   <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
   $(printf '<PackageReference Include="Microsoft.%s" Version="10.0.15" />' AspNetCore.{Mvc.Testing,OpenApi})
   <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
-  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Entities,Feed,Gateway,Hosting,Jobs,Persistence,Presence,SignalR,Users} \
+  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Presence,SignalR,Users} \
     Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \
     Microsoft.{AspNetCore.Mvc.Testing,AspNetCore.SignalR,EntityFrameworkCore} System.Security.Claims System.Text.Json{,.Serialization})
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/build/package/README.md" >readers/Manual/Program.cs
 awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
-  "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities}.md
+  "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities,files}.md
 for example in auction existing-cluster moderation shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
 done

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorCluster.Diagnosis;
 using ActorCluster.Diagnostics;
+using ActorCluster.Files;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
@@ -12,13 +13,16 @@ internal static class CheckVerb
 {
     public static Command Make()
     {
-        var verb = new Command("check", "Checks the database, regions and settings; exits with 1 if it finds a fault.") { StoreOption.Store };
+        var verb = new Command("check", "Checks the database, regions and settings; exits with 1 if it finds a fault.")
+        {
+            StoreOption.Store, FileOption.Settings,
+        };
         verb.SetAction(async (given, _) =>
         {
             var store = StoreOption.AddressOf(given);
             try
             {
-                return await StoreOption.ReadAsync(store, view => RunAsync(view, Output.Of(given))).ConfigureAwait(false);
+                return await StoreOption.ReadAsync(store, view => RunAsync(view, given)).ConfigureAwait(false);
             }
             catch (RefusalException unread) when (StoreErrors.DamageIn(unread) is { } damage)
             {
@@ -30,8 +34,9 @@ internal static class CheckVerb
 
     public static JsonArray Listed(IEnumerable<Finding> findings) => Output.List(findings.Distinct().Select(f => new JsonObject { ["kind"] = f.Kind, ["text"] = f.Text }));
 
-    private static async Task<int> RunAsync(StoreView store, Output output)
+    private static async Task<int> RunAsync(StoreView store, ParseResult given)
     {
+        var output = Output.Of(given);
         var (exam, events) = (StoreChecks.Of(store.Db, store.Address), 0L);
         if (await exam.DamageAsync().ConfigureAwait(false) is { Count: > 0 } damage) return Report(store.Address, damage, 0, output);
         List<Finding> found = [.. await exam.KeysAsync().ConfigureAwait(false), .. await exam.ServerAsync().ConfigureAwait(false), .. await store.FindingsAsync().ConfigureAwait(false)];
@@ -41,6 +46,13 @@ internal static class CheckVerb
             found.AddRange(await exam.SequenceAsync().ConfigureAwait(false));
             events = await store.Db.CountAsync($"SELECT count(*) FROM {store.Address.Table(JournalSchema.Journal)}").ConfigureAwait(false);
         }
+
+        if (store.Tables.Contains(FileTables.ObjectsName))
+        {
+            using var files = FileOption.Open(given, store.Address);
+            found.AddRange(await new FileInventory(files).CheckAsync(default).ConfigureAwait(false));
+        }
+
         return Report(store.Address, found, events, output);
     }
 

@@ -1,3 +1,4 @@
+using ActorCluster.Files;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Backups;
@@ -13,11 +14,15 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     public static Backup At(string folder) => new(folder, Manifest.In(folder));
 
     /// <summary>Makes one while nodes run. It gets its name once it is whole, verified and on the disk.</summary>
+    /// <remarks>Without <paramref name="files"/> it leaves out the files that are outside the database.</remarks>
     /// <exception cref="BackupException">Nothing of it is left.</exception>
-    public static async Task<Backup> MakeAsync(StoreAddress store, BackupShelf shelf, DateTimeOffset now, CancellationToken cancel)
+    public static async Task<Backup> MakeAsync(
+        StoreAddress store, BackupShelf shelf, DateTimeOffset now, CancellationToken cancel, FileContents? files = null)
     {
         using var source = await WholeStore.OpenAsync(store).ConfigureAwait(false);
-        if (!(await source.TablesAsync().ConfigureAwait(false)).Contains("ac_store"))
+        var tables = await source.TablesAsync().ConfigureAwait(false);
+        if (!tables.Contains(FileTables.ObjectsName)) files = null;
+        if (!tables.Contains("ac_store"))
             throw new BackupException($"No node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database.");
         var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
         var origin = await store.Engine.IdentityAsync(source.Db, store).ConfigureAwait(false);
@@ -27,8 +32,12 @@ internal sealed record Backup(string Folder, Manifest Manifest)
         try
         {
             var copy = Manifest.CopyIn(begun, store.Schema);
+            var copies = new BackupFiles(begun);
+            if (files is not null) await copies.CopyAsync(files, cancel).ConfigureAwait(false);
             var rows = await method.CopyAsync(source, copy, cancel).ConfigureAwait(false);
-            var backup = new Backup(begun, new Manifest(Manifest.Newest, id, store.Schema, now, Manifest.HashOf(copy), rows, origin, server));
+            if (files is not null) await copies.CopyAsync(files, cancel).ConfigureAwait(false);
+            var format = rows.GetValueOrDefault(FileTables.ObjectsName) > 0 ? Manifest.WithFileStores : Manifest.First;
+            var backup = new Backup(begun, new Manifest(format, id, store.Schema, now, Manifest.HashOf(copy), rows, origin, server, copies.Summary));
             await backup.VerifyAsync(cancel).ConfigureAwait(false);
             backup.Manifest.Write(begun);
             return backup with { Folder = BackupShelf.Finish(begun) };
@@ -47,5 +56,6 @@ internal sealed record Backup(string Folder, Manifest Manifest)
         if (!File.Exists(Copy)) throw new BackupException($"{Copy} is missing. Take another backup.");
         if (!Manifest.HashOf(Copy).Equals(Manifest.Sha256, StringComparison.OrdinalIgnoreCase)) throw new BackupException($"{Copy} has changed since it was made. Take another backup.");
         await BackupMethod.For(IsPostgres).VerifyAsync(this, cancel).ConfigureAwait(false);
+        if (Manifest.Files is { } files) await new BackupFiles(Folder).VerifyAsync(files, cancel).ConfigureAwait(false);
     }
 }

@@ -1,4 +1,5 @@
 using ActorCluster.Controller;
+using ActorCluster.Files;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
 
@@ -16,6 +17,9 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     private volatile string? _vanished;
     private volatile string? _sameDisk;
     private Task<TimeSpan> _turn = Task.FromResult(TimeSpan.Zero);
+
+    /// <summary>Null to leave out the files that are outside the database.</summary>
+    public FileContents? Files { get; init; }
 
     /// <summary>Why the last try of the present term failed; null if it did not.</summary>
     public string? Failure { get; private set; }
@@ -52,7 +56,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
                 ? options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery : TimeSpan.Zero;
             if (wait <= TimeSpan.Zero)
             {
-                var made = await Backup.MakeAsync(store, _shelf, now, stop).ConfigureAwait(false);
+                var made = await Backup.MakeAsync(store, _shelf, now, stop, Files).ConfigureAwait(false);
                 _shelf.Keep(options.Keep, made);
                 Made(log, made.Folder);
                 await folder.NoteAsync(made).ConfigureAwait(false);

@@ -1,4 +1,5 @@
 using ActorCluster.Controllers;
+using ActorCluster.Files;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -14,10 +15,10 @@ internal sealed class BackupsFeature : NodeFeature
 
     private readonly BackupController? _backups;
 
-    public BackupsFeature(NodeState node, ControllerRegistry controllers, BackupOptions options)
+    public BackupsFeature(NodeState node, ControllerRegistry controllers, BackupOptions options, FileContents files)
     {
         if (options.Folder.Length == 0) return;
-        _backups = new BackupController(node.Store, options, node.Clock);
+        _backups = new BackupController(node.Store, options, node.Clock) { Files = options.Files ? files : null };
         controllers.Add(BackupController.Name, null, services => _backups.NewTerm(services.GetRequiredService<ILogger<BackupController>>()));
     }
 

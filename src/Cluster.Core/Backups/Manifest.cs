@@ -13,11 +13,18 @@ namespace ActorCluster.Backups;
 /// <param name="Rows">Of each table.</param>
 /// <param name="Origin">Where the database was, which tells it from its copies; empty in backups of 54aa57a.</param>
 /// <param name="PostgresVersion">Major version of the server and of <c>pg_dump</c>; 0 for SQLite, and in backups of 54aa57a.</param>
+/// <param name="Files">Its copies of the files outside the database; null if it has none.</param>
 internal sealed record Manifest(
     int Format, string Store, string Schema, DateTimeOffset MadeAt, string Sha256,
-        SortedDictionary<string, long> Rows, string Origin = "", int PostgresVersion = 0)
+        SortedDictionary<string, long> Rows, string Origin = "", int PostgresVersion = 0,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] BackedUpFiles? Files = null)
 {
-    public const int Newest = 1;
+    public const int First = 1;
+
+    /// <summary>The database names objects in file stores, which an older tool would neither restore nor protect.</summary>
+    public const int WithFileStores = 2;
+
+    public const int Newest = WithFileStores;
     public const string Name = "manifest.json";
 
     private const int BytesMax = 1 << 20;

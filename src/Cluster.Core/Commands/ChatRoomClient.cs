@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
@@ -167,13 +168,28 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     public Task TypingAsync(string room, string user, CancellationToken cancel = default) =>
         Calls.SendAsync(ChatNames.User(user), new TypingRequest(Calls.KeyOf(room)), cancel);
 
-    public async Task<MessageFile> UploadAsync(
+    public Task<MessageFile> UploadAsync(
         string room, string user, string name, ReadOnlyMemory<byte> content, CancellationToken cancel = default)
     {
-        name = await Calls.SendAsync(ChatNames.User(user), new UploadRequest(Calls.KeyOf(room), name, content.Length), cancel).ConfigureAwait(false);
-        var stored = Files.UploadAsync(Calls.KeyOf(room), user, name, content, cancel);
-        return await RoomCalls.Told(stored, isQuestion: true, cancel).ConfigureAwait(false);
+        var bytes = MemoryMarshal.TryGetArray(content, out var array) ? array : content.ToArray();
+        var stream = new MemoryStream(bytes.Array ?? [], bytes.Offset, bytes.Count);
+        return UploadFromAsync(room, user, name, stream, content.Length, cancel).WaitAsync(cancel);
     }
+
+    public async Task<MessageFile> UploadFromAsync(
+        string room, string user, string name, Stream content, long length, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(content);
+        var request = new UploadRequest(Calls.KeyOf(room), name, length, Files.BytesMax);
+        name = await Calls.SendAsync(ChatNames.User(user), request, cancel).ConfigureAwait(false);
+        var stored = Files.UploadAsync(new FileUpload(request.Room!, user, name, length), content, cancel);
+
+        // It ends only when the stream is no longer read.
+        return await RoomCalls.Told(stored, isQuestion: true, CancellationToken.None).ConfigureAwait(false);
+    }
+
+    public Task<Stream?> OpenFileAsync(string room, string fileId, long offset = 0, CancellationToken cancel = default) =>
+        RoomCalls.Told(Files.OpenAsync(Calls.KeyOf(room), fileId, offset, cancel), isQuestion: true, CancellationToken.None);
 
     public Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default) =>
         RoomCalls.Told(Files.DownloadAsync(Calls.KeyOf(room), fileId, cancel), isQuestion: true, cancel);

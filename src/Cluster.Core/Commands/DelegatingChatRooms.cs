@@ -154,6 +154,15 @@ public abstract class DelegatingChatRooms : IChatRooms
         Inner.UploadAsync(room, user, name, content, cancel);
 
     /// <inheritdoc />
+    public virtual Task<MessageFile> UploadFromAsync(
+        string room, string user, string name, Stream content, long length, CancellationToken cancel = default) =>
+        Inner.UploadFromAsync(room, user, name, content, length, cancel);
+
+    /// <inheritdoc />
+    public virtual Task<Stream?> OpenFileAsync(string room, string fileId, long offset = 0, CancellationToken cancel = default) =>
+        Inner.OpenFileAsync(room, fileId, offset, cancel);
+
+    /// <inheritdoc />
     public virtual Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default) =>
         Inner.DownloadAsync(room, fileId, cancel);
 

@@ -1,43 +1,59 @@
-using System.Security.Cryptography;
+using System.Runtime.ExceptionServices;
 using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
+using ActorCluster.Files;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Uploads and downloads whole files for code in this process. Thread-safe.</summary>
+/// <summary>Uploads and downloads files for code in this process. Thread-safe. Calls throw <see cref="HostException"/> if a store fails.</summary>
 internal sealed class FileCalls(IRoomFiles files)
 {
-    /// <exception cref="HostException">The database is unavailable. What was written is removed after a day.</exception>
-    public async Task<MessageFile> UploadAsync(string room, string user, string name, ReadOnlyMemory<byte> content, CancellationToken cancel)
+    public long BytesMax => files.BytesMax;
+
+    /// <exception cref="ArgumentException">The content has another length.</exception>
+    public async Task<MessageFile> UploadAsync(FileUpload upload, Stream content, CancellationToken cancel)
     {
-        var type = FileType.Of(content.Span[..Math.Min(content.Length, RoomFile.PieceBytes)]);
-        var file = new RoomFile(RandomNumberGenerator.GetHexString(32, lowercase: true), name, type, content.Length);
-        if (!await files.BeginAsync(file, room, user).ConfigureAwait(false))
-            throw new HostException(HostFailure.Busy, $"{user} has uploaded too many files that no message names; they are removed after a day.");
-        for (var piece = 0; !content.IsEmpty; piece++)
+        try
         {
-            cancel.ThrowIfCancellationRequested();
-            var length = Math.Min(content.Length, RoomFile.PieceBytes);
-            await files.WriteAsync(file.Id, piece, content[..length].ToArray()).ConfigureAwait(false);
-            content = content[length..];
+            return MessageFile.Of(await upload.StoreAsync(files, content, cancel).ConfigureAwait(false) ?? throw new HostException(
+                HostFailure.Busy, $"{upload.User} has uploaded too many files that no message names; they are removed after a day."));
         }
-        await files.FinishAsync(file.Id).ConfigureAwait(false);
-        return MessageFile.Of(file);
+        catch (UploadException wrong)
+        {
+            if (wrong.InnerException is { } ofStream) ExceptionDispatchInfo.Throw(ofStream);
+            throw new ArgumentException($"The length is {upload.Bytes}, but {wrong.Message}.", nameof(content));
+        }
     }
 
     /// <summary>Null if no message of the room has that file.</summary>
-    /// <exception cref="HostException">The database is unavailable.</exception>
+    public async Task<Stream?> OpenAsync(string room, string id, long offset, CancellationToken cancel)
+    {
+        if (await FindAsync(room, id).ConfigureAwait(false) is not { } file) return null;
+        ArgumentOutOfRangeException.ThrowIfNegative(offset);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(offset, file.Bytes);
+        return offset == file.Bytes ? Stream.Null : await files.OpenAsync(id, offset, file.Bytes - offset, cancel).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc cref="OpenAsync" />
     public async Task<byte[]?> DownloadAsync(string room, string id, CancellationToken cancel)
     {
-        if (!RoomFile.IsId(id) || await files.FindAsync(room, id).ConfigureAwait(false) is not var (file, _)) return null;
+        if (await FindAsync(room, id).ConfigureAwait(false) is not { } file) return null;
+        if (file.Bytes > Array.MaxLength) throw new NotSupportedException("The file is too large for an array; use OpenFileAsync.");
+        await using var source = await files.OpenAsync(id, 0, file.Bytes, cancel).ConfigureAwait(false);
+        if (source is null) return null;
         var content = new byte[file.Bytes];
-        for (var piece = 0; (long)piece * RoomFile.PieceBytes < content.Length; piece++)
+        try
         {
-            cancel.ThrowIfCancellationRequested();
-            if (await files.ReadAsync(id, piece).ConfigureAwait(false) is not { } bytes) return null;
-            bytes.CopyTo(content, piece * RoomFile.PieceBytes);
+            await source.ReadExactlyAsync(content, cancel).ConfigureAwait(false);
+            return content;
         }
-        return content;
+        catch (DownloadException cause)
+        {
+            return await FindAsync(room, id).ConfigureAwait(false) is null ? null : throw new HostException(HostFailure.StoreUnavailable, cause.Message);
+        }
     }
+
+    private async Task<RoomFile?> FindAsync(string room, string id) =>
+        RoomFile.IsId(id) ? (await files.FindAsync(room, id).ConfigureAwait(false))?.File : null;
 }

@@ -223,11 +223,35 @@ public interface IChatRooms
     /// <exception cref="ArgumentException">A name is invalid.</exception>
     Task TypingAsync(string room, string user, CancellationToken cancel = default) => throw Unsupported();
 
-    /// <summary>Stores a file of up to 25 MB. Within a day the user may attach it to one message, by <see cref="ChatMessage.Files"/>.</summary>
+    /// <summary>
+    /// Stores a file of up to <c>Cluster:Files:MaxSize</c>. Within a day the user may attach it to one message, by
+    /// <see cref="ChatMessage.Files"/>.
+    /// </summary>
     /// <exception cref="ChatRoomException">There was no answer, the user is not a member, or the room is closed.</exception>
     /// <exception cref="ArgumentException">A name is invalid, or the file is empty or too large.</exception>
     Task<MessageFile> UploadAsync(string room, string user, string name, ReadOnlyMemory<byte> content, CancellationToken cancel = default) =>
         throw Unsupported();
+
+    /// <summary>As <see cref="UploadAsync"/>, without holding the file in memory. After a failure there is no file.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="user">A member, who may then attach the file.</param>
+    /// <param name="name">What the file is called.</param>
+    /// <param name="content">Read from its position to its end, and left open. It need not seek.</param>
+    /// <param name="length">How many bytes that is.</param>
+    /// <param name="cancel">Ends the upload.</param>
+    /// <exception cref="ChatRoomException">There was no answer, the user is not a member, or the room is closed.</exception>
+    /// <exception cref="ArgumentException">A name is invalid, or the length is 0, too large or not that of the content.</exception>
+    Task<MessageFile> UploadFromAsync(string room, string user, string name, Stream content, long length, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>Opens the content of a file, which the caller disposes; null if no message of the room has a file with that id.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="fileId">The file's id.</param>
+    /// <param name="offset">The first byte, from 0 to the file's length.</param>
+    /// <param name="cancel">Ends the wait for the stream.</param>
+    /// <remarks>The stream cannot seek. It throws an <see cref="IOException"/> if the store fails or the file is deleted meanwhile.</remarks>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<Stream?> OpenFileAsync(string room, string fileId, long offset = 0, CancellationToken cancel = default) => throw Unsupported();
 
     /// <summary>Returns the content of a file; null if no message of the room has a file with that id.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />

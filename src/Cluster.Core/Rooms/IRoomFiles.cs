@@ -2,10 +2,13 @@ using ActorCluster.Entities;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Contents of the files in rooms, a piece at a time. Thread-safe; no call blocks.</summary>
+/// <summary>Contents of the files in rooms. Thread-safe; no call blocks.</summary>
 /// <remarks>All of it throws a <see cref="HostException"/> of <see cref="HostFailure.StoreUnavailable"/> where the store does not answer.</remarks>
 internal interface IRoomFiles
 {
+    /// <summary>The largest file that users may upload.</summary>
+    long BytesMax { get; }
+
     /// <summary>Begins a file that nobody finds before it is whole.</summary>
     /// <param name="file">With the length that it will have.</param>
     /// <param name="room">Where it may be said.</param>
@@ -13,14 +16,8 @@ internal interface IRoomFiles
     /// <returns>False: the user has as many files as he may that no message names.</returns>
     Task<bool> BeginAsync(RoomFile file, string room, string user);
 
-    /// <summary>Adds a piece; its bytes may be used again when the task has completed.</summary>
-    /// <param name="id">Of the file.</param>
-    /// <param name="piece">Counted from 0.</param>
-    /// <param name="bytes"><see cref="RoomFile.PieceBytes"/> of them, or fewer in the last piece.</param>
-    Task WriteAsync(string id, int piece, byte[] bytes);
-
-    /// <summary>The file is whole; the user may say it.</summary>
-    Task FinishAsync(string id);
+    /// <summary>Stores the content of a file that was begun. Then the user may attach it.</summary>
+    Task WriteAsync(RoomFile file, Stream content, CancellationToken cancel);
 
     /// <summary>Removes a file that no message names.</summary>
     Task DropAsync(string id);
@@ -31,6 +28,6 @@ internal interface IRoomFiles
     /// <summary>A file that a message of the room names, and the sequence of that message; null for none.</summary>
     Task<(RoomFile File, long Message)?> FindAsync(string room, string id);
 
-    /// <summary>A piece; null where it is gone.</summary>
-    Task<byte[]?> ReadAsync(string id, int piece);
+    /// <summary>A part of a file; null if it is gone. The stream throws an <see cref="IOException"/> if it is cut short.</summary>
+    Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel);
 }

@@ -7,14 +7,8 @@ namespace ActorCluster.Rooms;
 /// <param name="Bytes">How long it is.</param>
 internal sealed record RoomFile(string Id, string Name, string Type, long Bytes)
 {
-    /// <summary>Longest file.</summary>
-    public const long BytesMax = 25 * 1024 * 1024;
-
     /// <summary>Most files of one message.</summary>
     public const int PerMessageMax = 10;
-
-    /// <summary>Files are stored and carried in pieces of so many bytes; the last one may be shorter.</summary>
-    public const int PieceBytes = 256 * 1024;
 
     /// <summary>Whether a file may have this id.</summary>
     public static bool IsId(string id) => id.Length == 32 && id.All(char.IsAsciiHexDigitLower);

@@ -28,7 +28,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         OldestTicks = () => age > TimeSpan.Zero ? (clock.GetUtcNow() - age).UtcTicks : 0;
         Rows = new RoomRows(store);
         Lists = new OwnRooms(store, Reader, OldestTicks);
-        Files = new FileStore(store, OldestTicks);
+        Files = new RoomFiles(store, OldestTicks);
         Catalog = new RoomCatalog(store, Reader);
         Names = new DisplayNames(store, Reader);
         Conversations = new Conversations(store, Reader);
@@ -55,7 +55,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     public OwnRooms Lists { get; }
 
     /// <summary>What messages carry.</summary>
-    public FileStore Files { get; }
+    public RoomFiles Files { get; }
 
     public RoomCatalog Catalog { get; }
 

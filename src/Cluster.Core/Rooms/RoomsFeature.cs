@@ -1,4 +1,5 @@
 using ActorCluster.Entities;
+using ActorCluster.Files;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
@@ -12,7 +13,7 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
     public static readonly IReadOnlyList<Migration> Tables =
     [
         new("rooms", 1, RoomSchema.Statements), new("rooms", 2, RoomSchema.ForApplications), new("rooms", 3, RoomSchema.ForConversations),
-        new("files", 1, FileStore.Statements),
+        new("files", 1, FileTables.Statements), new("files", 2, FileTables.ForStores),
         new("mentions", 1, store => new MentionTables(store).Statements),
     ];
 
@@ -48,7 +49,7 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
             {
                 var pass = await expiry.PassAsync(RulesOf, stop).ConfigureAwait(false);
                 if (pass.Rooms > 0) context.Log.Expired(pass.Events, pass.Rooms);
-                while (pass.Rooms > 0 && await Journal.Files.TidyAsync().ConfigureAwait(false) == FileStore.OverdueMax) stop.ThrowIfCancellationRequested();
+                if (pass.Rooms > 0) await RoomFiles.QuietlyAsync(() => Journal.Files.TidyAsync(stop)).ConfigureAwait(false);
                 if (!pass.IsUnfinished) pause = TimeSpan.FromHours(Math.Max(1, node.Snapshot.Members.Count()));
             }
             catch (Exception cause) when (cause is HostException || StoreErrors.IsOfTheStore(cause))

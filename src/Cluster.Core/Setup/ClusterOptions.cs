@@ -3,6 +3,7 @@ using ActorCluster.Backups;
 using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Feed;
+using ActorCluster.Files;
 using ActorCluster.Hooks;
 using ActorCluster.Import;
 using ActorCluster.Jobs;
@@ -54,6 +55,9 @@ public sealed class ClusterOptions : ISettingsRoot
 
     /// <summary>Which node's media server a conference uses.</summary>
     public PlacementOptions Placement { get; set; } = new();
+
+    /// <summary>Where uploaded files are kept, and how large they may be.</summary>
+    public FileStoreOptions Files { get; set; } = new();
 
     /// <summary>Backups by schedule.</summary>
     public BackupOptions Backup { get; set; } = new();

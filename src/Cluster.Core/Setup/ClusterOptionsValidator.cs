@@ -71,6 +71,7 @@ internal static class ClusterOptionsValidator
 
     private static IEnumerable<string> Duties(ClusterOptions options) =>
     [
+        .. options.Files.Faults(),
         .. options.Hooks.Faults(), .. options.Notify.Faults(), .. options.Webhooks.SelectMany(w => w.Value.Faults(w.Key, options.Secrets)),
         .. options.Schedules.SelectMany(s => s.Value.Faults(s.Key)), .. options.Checkers.SelectMany(c => c.Value.Faults(c.Key)),
         .. options.Secrets.Intersect(CommaList.Split(options.Notify.Webhook.Secret))

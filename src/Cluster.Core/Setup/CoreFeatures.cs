@@ -7,6 +7,7 @@ using ActorCluster.Conferences;
 using ActorCluster.Diagnostics;
 using ActorCluster.Entities;
 using ActorCluster.Feed;
+using ActorCluster.Files;
 using ActorCluster.Hooks;
 using ActorCluster.Jobs;
 using ActorCluster.Legacy;
@@ -55,6 +56,7 @@ internal static class CoreFeatures
         var conferences = new ConferencesFeature(state, rooms, host.Tell);
         List<RegionFeature> regions = [chat, presence, conferences];
         node.Add(new RoomsFeature(state, rooms, journal.Store, [chat, conferences]));
+        node.Add(new FilesFeature(state, roomJournal.Files.Contents, options.Files, options.Secrets));
         node.Add(new MentionsFeature(state, roomJournal, journal.Store, chat));
         node.Add(new SearchFeature(state, host.Search, options.Search.Index, [chat, conferences]));
         foreach (var region in regions) node.Add(region);
@@ -64,7 +66,7 @@ internal static class CoreFeatures
         node.Add(new NotificationsFeature(state, node.Controllers, options.Notify));
         var feed = node.Add(new FeedFeature(state, node.Controllers, roomJournal, presence));
         foreach (var (name, webhook) in options.Webhooks) feed.AddWebhook(name, webhook);
-        node.Add(new BackupsFeature(state, node.Controllers, options.Backup));
+        node.Add(new BackupsFeature(state, node.Controllers, options.Backup, roomJournal.Files.Contents));
         node.Add(new LegacyFeature(state, host));
         node.Add(new UserDataFeature(state, host, roomJournal, journal.Store, [chat, conferences]));
         var diagnostics = node.Add(new DiagnosticsFeature(state, regions));
@@ -74,6 +76,7 @@ internal static class CoreFeatures
         roomJournal.IsAway = () => state.Membership?.StoreFault is not null || diagnostics.IsUnfenced;
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
         state.Capabilities.UnionWith([ConferenceWire.Guests, EntityBatch.Capability, FeedFeature.Capability, ReadNews.Capability]);
+        state.Capabilities.Add(FileStores.Capability);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
             .WithCustomSerializer(
                 "actorcluster", [typeof(IWire)],

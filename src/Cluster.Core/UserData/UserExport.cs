@@ -1,6 +1,8 @@
 using System.IO.Compression;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using ActorCluster.Entities;
+using ActorCluster.Files;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -20,16 +22,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
         var zip = new ZipArchive(target, ZipArchiveMode.Create, leaveOpen: true);
         await AddAsync(zip, "profile.json", WriteProfileAsync).ConfigureAwait(false);
         await AddAsync(zip, "messages.json", json => WriteMessagesAsync(json, cancel)).ConfigureAwait(false);
-        for (var after = ""; await journal.Files.OfUserAsync(user, after).ConfigureAwait(false) is { Count: > 0 } files; after = files[^1].Id)
-        {
-            foreach (var file in files)
-            {
-                await using var entry = zip.CreateEntry(ExportJson.PathOf(file), CompressionLevel.NoCompression).Open();
-                for (var piece = 0; await journal.Files.ReadAsync(file.Id, piece).ConfigureAwait(false) is { } bytes; piece++)
-                    await entry.WriteAsync(bytes, cancel).ConfigureAwait(false);
-            }
-        }
-
+        await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false)) await AddAsync(zip, file, cancel).ConfigureAwait(false);
         await zip.DisposeAsync().ConfigureAwait(false);
     }
 
@@ -38,6 +31,20 @@ internal sealed class UserExport(string user, RoomJournal journal)
         await using var entry = zip.CreateEntry(name).Open();
         await using var json = new Utf8JsonWriter(entry, s_readable);
         await write(json).ConfigureAwait(false);
+    }
+
+    private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
+    {
+        await using var content = await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false);
+        await using var entry = zip.CreateEntry(ExportJson.PathOf(file) + (content is null ? ".lost" : ""), CompressionLevel.NoCompression).Open();
+        try
+        {
+            await (content ?? Stream.Null).CopyToAsync(entry, cancel).ConfigureAwait(false);
+        }
+        catch (DownloadException cause)
+        {
+            throw new HostException(HostFailure.StoreUnavailable, cause.Message);
+        }
     }
 
     private async Task WriteProfileAsync(Utf8JsonWriter json)

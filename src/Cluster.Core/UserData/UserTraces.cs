@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
+using ActorCluster.Files;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
@@ -25,7 +26,7 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     {
         string[] tables =
         [
-            RoomSchema.Members, RoomSchema.DisplayNames, RoomSchema.Blocks, PresenceStore.Table, FileStore.Files,
+            RoomSchema.Members, RoomSchema.DisplayNames, RoomSchema.Blocks, PresenceStore.Table, FileTables.FilesName,
             ErasureTable.Requests, ErasureTable.Completions,
         ];
         var rows = tables.Select(table => $"EXISTS (SELECT 1 FROM {store.Table(table)} WHERE user_name = @user)");

@@ -19,14 +19,15 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
 
     private int Status => rejection.Code switch
     {
-        Rejection.BadCommand or "BadRoomName" or "DataTooDeep" or "TextTooLong" => 400,
+        Rejection.BadCommand or "BadRoomName" or "DataTooDeep" or "TextTooLong" or "FileEmpty" or "FileCutOff" => 400,
         "NoUser" or "Expired" => 401,
         "ForeignOrigin" or "NotInRoom" or "NotAllowed" or "NotInvited" or "Removed" or "NotHost" or "Locked" or "Blocked" => 403,
         "NoSuchMessage" or "NoSuchFile" or "NobodyThere" or "UnknownUser" or "NotFound" => 404,
-        "DataTooLarge" or "BodyTooLarge" => 413,
+        "DataTooLarge" or "BodyTooLarge" or "FileTooLarge" => 413,
         "NotJson" => 415,
+        "BadRange" => 416,
         "Filtered" or "IdUsed" => 422,
-        "Busy" => 429,
+        "Busy" or "TooManyFiles" => 429,
         "Faulted" => 500,
         "NotHosted" => 501,
         "Unavailable" or "StoreUnavailable" or "Timeout" or "NotSupported" or "FilterFailed" or "Full" => 503,

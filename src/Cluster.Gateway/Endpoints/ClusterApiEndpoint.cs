@@ -75,6 +75,8 @@ public static class ClusterApiEndpoint
         ("DELETE", $"{Room}/messages/{{seq}}", commands.Of("delete", WithSeq)),
         ("PUT", $"{Room}/messages/{{seq}}/reactions/{{emoji}}", commands.Of("react", (input, command) => WithEmoji(input, command, isOff: false))),
         ("DELETE", $"{Room}/messages/{{seq}}/reactions/{{emoji}}", commands.Of("react", (input, command) => WithEmoji(input, command, isOff: true))),
+        ("POST", $"{Room}/files", ApiFiles.UploadAsync),
+        ("GET", $"{Room}/files/{{file}}", ApiFiles.DownloadAsync),
         ("GET", $"{Room}/pins", ApiQueries.PinsAsync),
         ("PUT", $"{Room}/pins/{{seq}}", commands.Of("pinMessage", WithSeq)),
         ("DELETE", $"{Room}/pins/{{seq}}", commands.Of("unpinMessage", WithSeq)),

@@ -13,7 +13,7 @@ namespace ActorCluster.Gateway;
 internal sealed record FilePass(string User, string Room, string Of, long Bytes = 0)
 {
     /// <summary>Until then the node must have heard of it. Some proxies read a whole file before they hand on its beginning.</summary>
-    private TimeSpan Lifetime => TimeSpan.FromMinutes(1) + (Bytes > 0 ? GatewayLimits.UploadWithin : TimeSpan.Zero);
+    private TimeSpan Lifetime => TimeSpan.FromMinutes(1) + (Bytes > 0 ? GatewayLimits.UploadWithin(Bytes) : TimeSpan.Zero);
 
     public static TokenSeal SealOf(Func<ImmutableArray<string>> secrets) => new(secrets, "actorcluster file pass v1");
 

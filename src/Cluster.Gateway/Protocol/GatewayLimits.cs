@@ -1,3 +1,4 @@
+using ActorCluster.Files;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
@@ -21,7 +22,7 @@ internal static class GatewayLimits
     public const int UnsentBytes = 1024 * 1024;
     public const int DigestAbove = 50;
 
-    /// <summary>Files on their way to this node at once: each has one piece in memory.</summary>
+    /// <summary>Files on their way to this node at once: each has a piece in memory, or two parts for S3.</summary>
     public const int Uploads = 32;
     public const int UploadsPerUser = 3;
 
@@ -35,8 +36,11 @@ internal static class GatewayLimits
     public static readonly TimeSpan SilenceAfterPing = TimeSpan.FromSeconds(30);
     public static readonly TimeSpan DigestEvery = TimeSpan.FromSeconds(1);
     public static readonly TimeSpan TokenEvery = TimeSpan.FromMinutes(20);
-    public static readonly TimeSpan UploadWithin = TimeSpan.FromMinutes(15);
 
     /// <summary>Of a user.</summary>
     public static bool IsName(string name) => ChatNames.IsUser(name);
+
+    /// <summary>How long an upload may take: 15 minutes, or as long as 200 KB a second need.</summary>
+    public static TimeSpan UploadWithin(long bytes) =>
+        TimeSpan.FromSeconds(Math.Clamp(bytes / 200_000, 15 * 60, (long)FileContents.WriteMax.TotalSeconds));
 }

@@ -229,7 +229,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     {
         _isStopped = true;
         Streams.End(_ => true);
-        if (Files is not null) await Files.StopAsync().ConfigureAwait(false);
+        if (Files is not null) await Files.Transfers.StopAsync().ConfigureAwait(false);
         await Task.WhenAll(_sessions.Keys.Select(s => SendAwayAsync(s, reason))).ConfigureAwait(false);
         _rooms.Dispose();
     }

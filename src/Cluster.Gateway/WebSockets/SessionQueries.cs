@@ -41,7 +41,7 @@ internal static class SessionQueries
     {
         if (session.Gateway.Files is not { } files)
             return ServerFrames.Error(command.Id, Rejection.BadCommand, "This server keeps no files.", retry: false);
-        var request = new UploadRequest(key, command.Fields.Name, command.Fields.Bytes);
+        var request = new UploadRequest(key, command.Fields.Name, command.Fields.Bytes, files.BytesMax);
         var (name, rejection) = await session.DispatchAsync(request).ConfigureAwait(false);
         return rejection is null
             ? UrlOf(session, command, files.Issue(new FilePass(session.User, key, name, request.Bytes)))

@@ -28,7 +28,7 @@ class HostList {
   constructor(given, connectTimeoutMs) {
     if (!Array.isArray(given) || given.length === 0) throw new TypeError('hosts is empty; name at least one node, such as http://127.0.0.1:8080.');
     for (const host of given) if (!isAddress(host)) throw new TypeError(`hosts contains '${host}'; give an absolute address such as http://127.0.0.1:8080.`);
-    Object.assign(this, { given, connectTimeoutMs, hosts: HostList.distinct(given), nextIndex: 0, tried: 0, current: null });
+    Object.assign(this, { given, connectTimeoutMs, hosts: HostList.distinct(given), nextIndex: 0, tried: 0, answered: 0, current: null });
   }
 
   get rounds() { return Math.floor(this.tried / this.hosts.length); }
@@ -37,7 +37,8 @@ class HostList {
   next(spreadMs) {
     const isNewRound = this.tried > 0 && this.tried % this.hosts.length === 0;
     const halfMs = isNewRound ? Math.min(2000, 100 * 2 ** Math.min(this.rounds - 1, 10)) / 2 : 0;
-    const limitMs = Math.min(this.connectTimeoutMs * 2 ** Math.min(this.rounds, 10), Math.max(CONNECT_MAX_MS, this.connectTimeoutMs));
+    const silentRounds = Math.floor(Math.max(0, this.tried - this.answered) / this.hosts.length); // A prompt answer is no slow link.
+    const limitMs = Math.min(this.connectTimeoutMs * 2 ** Math.min(silentRounds, 10), Math.max(CONNECT_MAX_MS, this.connectTimeoutMs));
     this.current = this.hosts[this.nextIndex];
     this.tried++;
     this.nextIndex = (this.nextIndex + 1) % this.hosts.length;
@@ -49,12 +50,13 @@ class HostList {
     this.tried = Math.max(0, this.tried - 1);
   }
 
-  settled() { this.tried = 0; }
+  settled() { this.tried = this.answered = 0; }
 
   /** Where the server names a given host without a path, the given address stays: it may have a path that the server does not know of. */
   replace(hosts) {
     if (hosts.length === 0) return; // A node that knows no other is no reason to forget the rest.
     this.tried = Math.min(this.tried, 1);
+    this.answered = 0;
     this.hosts = HostList.distinct([...hosts.map(host => this.asGiven(host)), ...this.given]);
     this.nextIndex = (this.indexOf(this.current) + 1) % this.hosts.length; // Not in the list: -1 + 1 is its first.
   }
@@ -228,6 +230,7 @@ export class ClientSession {
 
   bye(frame, effects) {
     this.lastBye = frame.code;
+    if (frame.code === 'NotServing') this.hosts.answered++;
     if (frame.code === 'NoUser' && this.usesEarlierToken) { // Not final: the callback may work again.
       this.disconnect('The accessToken callback failed, and the server rejected the earlier token.', effects);
       return;

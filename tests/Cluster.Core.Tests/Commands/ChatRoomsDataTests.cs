@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
+using ActorCluster.Files;
 using ActorCluster.Lifecycle;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -98,7 +99,7 @@ public sealed class ChatRoomsDataTests(ITestOutputHelper output)
 
     private static async Task FilesAreAttachedAsync(IChatRooms rooms)
     {
-        var content = new byte[RoomFile.PieceBytes + 5];
+        var content = new byte[ForwardStream.PieceBytes + 5];
         new Random(7).NextBytes(content);
         var file = await rooms.UploadAsync("shop", "eve", "invoice.bin", content);
 

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using ActorCluster.Files;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
@@ -66,7 +67,8 @@ internal sealed class TestStore : IDisposable
     {
         foreach (var statement in (string[])[.. JournalSchema.Statements(Address), .. RoomSchema.Statements(Address), .. RoomSchema.ForApplications(Address),
             .. new MentionTables(Address).Statements,
-            .. RoomSchema.ForConversations(Address), .. FileStore.Statements(Address), .. PresenceStore.Statements(Address),
+            .. RoomSchema.ForConversations(Address), .. FileTables.Statements(Address), .. FileTables.ForStores(Address),
+            .. PresenceStore.Statements(Address),
             .. SearchFeature.Tables.Concat(UserDataFeature.Tables).SelectMany(migration => migration.Statements(Address))]) Execute(statement);
     }
 }

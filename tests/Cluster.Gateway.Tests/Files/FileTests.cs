@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorCluster.Files;
 using ActorCluster.Rooms;
 using static ActorCluster.Gateway.Tests.Frames;
 
@@ -23,12 +24,11 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
     {
         await using var ann = await RawClient.GreetAsync(shared.Url, _ann);
         await ann.AskAsync(1, $"\"cmd\":\"join\",{_room}");
-        var content = new byte[RoomFile.PieceBytes * 2 + 5];
+        var content = new byte[ForwardStream.PieceBytes * 2 + 5];
         Random.Shared.NextBytes(content);
         content[0] = 0;
         var file = await JsonOf(await BringAsync(ann, 2, "plan é.bin", content));
         Assert.Equal(("plan é.bin", "application/octet-stream", content.Length), ((string?)file["name"], (string?)file["type"], (long)file["bytes"]!));
-        Assert.Equal(RoomFile.PieceBytes, shared.Node.Cluster.Files.PieceMax);
 
         var said = await ann.AskAsync(3, $"\"cmd\":\"say\",\"text\":\"\",\"files\":[\"{file["id"]}\"],{_room}");
         Told(await ann.AskAsync(4, $"\"cmd\":\"say\",\"text\":\"\",\"files\":[\"{file["id"]}\"],{_room}"), "err", "NoSuchFile", "attached once");
@@ -79,7 +79,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
         await using var ann = await RawClient.GreetAsync(shared.Url, _ann);
         Told(await ann.AskAsync(1, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":1,{_room}"), "err", "NotInRoom", "join it first");
         await ann.AskAsync(2, $"\"cmd\":\"join\",{_room}");
-        Told(await ann.AskAsync(3, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":{RoomFile.BytesMax + 1},{_room}"), "err", "FileTooLarge", "25 MB");
+        Told(await ann.AskAsync(3, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":{(25 << 20) + 1},{_room}"), "err", "FileTooLarge", "25 MB");
         Told(await ann.AskAsync(4, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":0,{_room}"), "err", "FileEmpty", "nothing to send");
         Told(await ann.AskAsync(5, $"\"cmd\":\"attach\",\"name\":\"../..\",\"bytes\":1,{_room}"), "err", "BadCommand", "without a path");
         Told(await ann.AskAsync(6, "\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":1,\"conference\":\"x\""), "err", "BadCommand", "in a conference");
@@ -97,7 +97,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
         await using var node = await TestNode.StartAsync();
         await using var ann = await RawClient.GreetAsync(node.Url, _ann);
         await ann.AskAsync(1, $"\"cmd\":\"join\",{_room}");
-        var length = RoomFile.PieceBytes + 10;
+        var length = ForwardStream.PieceBytes + 10;
         var address = await AddressAsync(node.Url, ann, 2, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":{length},{_room}");
         await RefusedAsync(HttpStatusCode.RequestEntityTooLarge, "FileTooLarge", new ByteArrayContent(new byte[length + 1]));
         await RefusedAsync(HttpStatusCode.RequestEntityTooLarge, "FileTooLarge", Unannounced(length + 1));
@@ -108,7 +108,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
         using (var socket = new TcpClient(node.Url.Host, node.Url.Port))
         {
             var head = $"POST {address.AbsolutePath} HTTP/1.1\r\nHost: {node.Url.Authority}\r\nContent-Length: {length}\r\n\r\n";
-            await socket.GetStream().WriteAsync((byte[])[.. Encoding.ASCII.GetBytes(head), .. new byte[RoomFile.PieceBytes]]);
+            await socket.GetStream().WriteAsync((byte[])[.. Encoding.ASCII.GetBytes(head), .. new byte[ForwardStream.PieceBytes]]);
             await Eventually.IsAsync("the file has begun", () => Task.FromResult(node.Cluster.Files.Count == 1), () => $"{node.Cluster.Files.Count} files");
         }
         await Eventually.IsAsync("a file that was cut off is gone", () => Task.FromResult(node.Cluster.Files.Count == 0), () => $"{node.Cluster.Files.Count} files");

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ActorCluster.Entities;
+using ActorCluster.Files;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
@@ -14,27 +15,24 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
     /// <summary>Files that are whole or under way.</summary>
     public int Count => _files.Count;
 
-    /// <summary>Longest piece so far.</summary>
-    public int PieceMax { get; private set; }
+    public long BytesMax => new FileStoreOptions().BytesMax;
 
     public Task<bool> BeginAsync(RoomFile file, string room, string user) => Do(() => _files.Count(f => f.Value.User == user && f.Value.Message <= 0) < WaitingMax && _files.TryAdd(file.Id, new Entry(file, room, user)));
 
-    public Task WriteAsync(string id, int piece, byte[] bytes) => Do(() =>
+    public async Task WriteAsync(RoomFile file, Stream content, CancellationToken cancel)
     {
-        Assert.Equal(piece, _files[id].Pieces.Count);
-        PieceMax = Math.Max(PieceMax, bytes.Length);
-        _files[id].Pieces.Add([.. bytes]);
-        return true;
-    });
-
-    public Task FinishAsync(string id) => Do(() => _files[id].Message = 0);
+        var entry = await Do(() => _files[file.Id]);
+        await content.CopyToAsync(entry.Content, cancel);
+        await Do(() => entry.Message = 0);
+    }
 
     public Task DropAsync(string id) => Do(() => _files.TryRemove(id, out _));
 
     public Task<(RoomFile File, long Message)?> FindAsync(string room, string id) =>
         Do<(RoomFile File, long Message)?>(() => _files.TryGetValue(id, out var found) && found.Room == room && found.Message > 0 ? (found.File, found.Message) : null);
 
-    public Task<byte[]?> ReadAsync(string id, int piece) => Do(() => _files.TryGetValue(id, out var found) ? found.Pieces[piece] : null);
+    public Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel) =>
+        Do<Stream?>(() => _files.TryGetValue(id, out var found) ? new MemoryStream(found.Content.ToArray(), (int)offset, (int)length) : null);
 
     public Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids) =>
         Do(() => Waiting(room, user, ids));
@@ -57,7 +55,7 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
 
     private sealed record Entry(RoomFile File, string Room, string User)
     {
-        public List<byte[]> Pieces { get; } = [];
+        public MemoryStream Content { get; } = new();
 
         public long Message { get; set; } = -1;
     }

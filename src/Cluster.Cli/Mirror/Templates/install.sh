@@ -32,7 +32,7 @@ fi
 install -d -m 755 $to
 install -m 644 ca.crt host.crt $to
 private etcd etcd host.key etcd.env
-install -m 644 ./*.service /etc/systemd/system
+install -m 644 actorcluster-*.service /etc/systemd/system
 services=actorcluster-etcd
 
 if [ "${1:-}" = --replace ]; then
@@ -50,8 +50,10 @@ if [ -e patroni.yml ]; then
   [ -e $to/patroni/bin ] || ln -s "$programs" $to/patroni/bin
   sed "s/INTERFACE/$interface/" keepalived.conf | install -m 644 /dev/stdin $to/keepalived.conf
   id actorcluster >/dev/null 2>&1 || useradd --system actorcluster
-  private actorcluster node secret postgres web.crt web.key
-  install -m 644 node.env $to/@name@.env
+  private actorcluster node secret postgres
+  [ -e $to/node/web.key ] || private actorcluster node web.crt web.key
+  [ -e /etc/systemd/system/actorcluster@.service ] || install -m 644 actorcluster@.service /etc/systemd/system
+  install -m 644 --backup=numbered node.env $to/@name@.env
   install -D -m 644 node.conf /etc/systemd/system/actorcluster@@name@.service.d/mirror.conf
   services="$services actorcluster-patroni actorcluster-address"
 fi

@@ -26,7 +26,7 @@ bootstrap:
   # Stored in etcd at the first start. Change it later by: patronictl edit-config
   dcs:
     # Seconds. Patroni 3.2 and newer raise ttl to 20.
-    ttl: 6
+    ttl: 5
     loop_wait: 1
     retry_timeout: 2
     # Only a standby that has confirmed every commit is promoted. Without one, the primary goes on alone.

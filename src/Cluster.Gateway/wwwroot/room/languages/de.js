@@ -67,7 +67,7 @@ export default {
   'error Blocked': 'Diese Person nimmt keine Nachrichten oder Einladungen von Ihnen an.',
   'error Closed': 'Der Raum ist geschlossen und kann nur gelesen werden.',
   'error Ended': 'Die Konferenz ist beendet.',
-  'error FileTooLarge': 'Eine Datei darf höchstens 25 MB groß sein.',
+  'error FileTooLarge': 'Die Datei ist größer, als dieser Server erlaubt.',
   'error LastOwner': 'Ein Eigentümer muss bleiben. Ernennen Sie zuerst einen weiteren.',
   'error NoSuchFile': 'Diese Datei gibt es nicht, oder sie ist nicht für Sie.',
   'error NoSuchMessage': 'Diese Nachricht gibt es nicht, oder sie wurde gelöscht.',

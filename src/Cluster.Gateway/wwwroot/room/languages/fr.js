@@ -68,7 +68,7 @@ export default {
   'error Blocked': 'Cette personne n’accepte ni vos messages ni vos invitations.',
   'error Closed': 'Le salon est fermé et en lecture seule.',
   'error Ended': 'La conférence est terminée.',
-  'error FileTooLarge': 'Un fichier ne peut pas dépasser 25 Mo.',
+  'error FileTooLarge': 'Le fichier dépasse la taille autorisée par ce serveur.',
   'error LastOwner': 'Il doit rester un propriétaire. Nommez-en d’abord un autre.',
   'error NoSuchFile': 'Ce fichier n’existe pas ou ne vous est pas destiné.',
   'error NoSuchMessage': 'Ce message n’existe pas ou a été supprimé.',

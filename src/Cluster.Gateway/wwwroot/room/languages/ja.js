@@ -66,7 +66,7 @@ export default {
   'error Blocked': 'この人はあなたからのメッセージや招待を受け付けていません。',
   'error Closed': 'このルームは閉じられており、閲覧のみ可能です。',
   'error Ended': '会議は終了しました。',
-  'error FileTooLarge': 'ファイルは25 MBまでです。',
+  'error FileTooLarge': 'ファイルがこのサーバーの上限サイズを超えています。',
   'error LastOwner': 'オーナーが1人は必要です。先に別の人をオーナーにしてください。',
   'error NoSuchFile': 'ファイルが存在しないか、アクセス権がありません。',
   'error NoSuchMessage': 'メッセージが存在しないか、削除されています。',

@@ -11,7 +11,11 @@ internal sealed class Coverage
 {
     /// <summary>The model has none of the application's entities. <see cref="ClientEntityTests"/> checks who may use them.</summary>
     /// <remarks><c>focus</c> only keeps frames back, which <see cref="RoomListTests"/> checks.</remarks>
-    private static readonly string[] s_coveredElsewhere = ["entityCommand", "entityState", "follow", "unfollow", "focus"];
+    private static readonly string[] s_coveredElsewhere =
+    [
+        "entityCommand", "entityState", "follow", "unfollow", "focus",
+        "POST /{kind}/{name}/files", "GET /{kind}/{name}/files/{file}", // They make the requests of attach and file; see ApiFileTests.
+    ];
 
     private readonly ConcurrentDictionary<string, bool> _used = [];
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using ActorCluster.Tests.Shared;
@@ -7,16 +8,16 @@ using ActorCluster.Tests.Storage;
 
 namespace ActorCluster.Tests.Rooms;
 
-public sealed class SqliteFileStoreTests : FileStoreTests
+public sealed class SqliteRoomFilesTests : RoomFilesTests
 {
-    public SqliteFileStoreTests()
+    public SqliteRoomFilesTests()
         : base(new TestStore())
     {
     }
 }
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PostgresFileStoreTests(PostgresFileStoreTests.Server server) : FileStoreTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresFileStoreTests.Server>
+public sealed class PostgresRoomFilesTests(PostgresRoomFilesTests.Server server) : RoomFilesTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresRoomFilesTests.Server>
 {
     public sealed class Server : IDisposable
     {
@@ -27,18 +28,18 @@ public sealed class PostgresFileStoreTests(PostgresFileStoreTests.Server server)
 }
 
 /// <summary>Files beside the rooms' journals, on both databases.</summary>
-public abstract class FileStoreTests : IDisposable
+public abstract class RoomFilesTests : IDisposable
 {
     private readonly TestStore _store;
     private long _command;
 
-    private protected FileStoreTests(TestStore store) => _store = store;
+    private protected RoomFilesTests(TestStore store) => _store = store;
 
     [Fact]
     public async Task A_file_is_said_once_by_whoever_brought_it_and_goes_with_its_message()
     {
         await using var node = await RoomNode.StartAsync(_store.Address);
-        using var files = new FileStore(_store.Address);
+        using var files = new RoomFiles(_store.Address);
         await Task.WhenAll(node.Client.JoinAsync("raku", "ann"), node.Client.JoinAsync("raku", "bob"), node.Client.JoinAsync("perl", "ann"));
         var (first, second) = (await BringAsync(files, "raku", "ann", 700_000), await BringAsync(files, "raku", "ann", 3));
         Assert.Null(await files.FindAsync("raku", first.Id));
@@ -53,14 +54,13 @@ public abstract class FileStoreTests : IDisposable
         Assert.Equal(said.Files, both[0].Seq > 0 ? [second, first] : [first]);
         Assert.Equal((first, seq), await files.FindAsync("raku", first.Id));
         Assert.Null(await files.FindAsync("perl", first.Id));
-        Assert.Equal(Content(700_000), (byte[])[.. (await files.ReadAsync(first.Id, 0))!, .. (await files.ReadAsync(first.Id, 1))!, .. (await files.ReadAsync(first.Id, 2))!]);
-        Assert.Null(await files.ReadAsync(first.Id, 3));
+        Assert.Equal(Content(700_000), await new FileCalls(files).DownloadAsync("raku", first.Id, default));
 
         await node.Client.EditAsync("raku", "ann", seq, "other words");
         Assert.NotNull(await files.FindAsync("raku", first.Id));
         await node.Client.DeleteAsync("raku", "ann", seq);
         Assert.Null(await files.FindAsync("raku", first.Id));
-        for (var since = Stopwatch.GetTimestamp(); await files.ReadAsync(first.Id, 0) is not null || await files.ReadAsync(first.Id, 2) is not null; await Task.Delay(20))
+        for (var since = Stopwatch.GetTimestamp(); Count("ac_file_part") > (both[0].Seq > 0 ? 0 : 1); await Task.Delay(20))
             Assert.True(Stopwatch.GetElapsedTime(since) < TimeSpan.FromSeconds(30), "Its content is still in the store after 30 s.");
         Assert.Empty(((SaidEvent)(await node.Host.Store.ReadAsync("raku", seq - 1, 1))!.Single().Event).Files);
     }
@@ -69,31 +69,30 @@ public abstract class FileStoreTests : IDisposable
     public async Task What_no_message_names_goes_after_a_day_and_what_one_names_stays_as_long_as_it()
     {
         await using var node = await RoomNode.StartAsync(_store.Address);
-        using var files = new FileStore(_store.Address);
+        using var files = new RoomFiles(_store.Address);
         await node.Client.JoinAsync("raku", "ann");
         var (kept, retired, old, young) = (await BringAsync(files, "raku", "ann", 5), await BringAsync(files, "raku", "ann", 5), await BringAsync(files, "raku", "ann", 5), await BringAsync(files, "raku", "ann", 5));
         var begun = new RoomFile(new string('b', 32), "half", FileType.Other, 9);
         await files.BeginAsync(begun, "raku", "ann");
-        await files.WriteAsync(begun.Id, 0, [1]);
+        await files.Contents.AddAsync(begun.Id, new MemoryStream([1]), 1, default);
         await SayAsync(node, "raku", "ann", kept);
         var gone = await SayAsync(node, "raku", "ann", retired);
         _store.Execute($"UPDATE {_store.Address.Table("ac_file")} SET at = at - {(long)TimeSpan.FromHours(25).TotalMilliseconds} WHERE id <> '{young.Id}'");
         _store.Execute($"DELETE FROM {_store.Address.Table("ac_journal")} WHERE sequence_number = {gone.Seq}"); // As a retention does.
-        await files.WriteAsync(new string('c', 32), 0, [1]); // Written while its file was dropped.
+        await files.Contents.AddAsync(new string('c', 32), new MemoryStream([1]), 1, default); // Written while its file was dropped.
 
         Assert.Equal(RoomRefusal.NoSuchFile, (await SayAsync(node, "raku", "ann", old)).Refusal); // It may be gone at any moment.
-        Assert.Equal(4, await files.TidyAsync());
-        Assert.Equal(0, await files.TidyAsync());
+        await files.TidyAsync();
         Assert.NotNull(await files.FindAsync("raku", kept.Id));
-        Assert.NotNull(await files.ReadAsync(young.Id, 0));
-        Assert.Equal(2L, Convert.ToInt64(_store.Execute($"SELECT count(*) FROM {_store.Address.Table("ac_file_part")}"), null));
+        Assert.NotNull(await files.OpenAsync(young.Id, 0, 5, default));
+        Assert.Equal((2, 2), (Count("ac_file"), Count("ac_file_part")));
     }
 
     [Fact]
     public async Task What_is_said_behind_a_message_with_files_stays_behind_it()
     {
         await using var node = await RoomNode.StartAsync(_store.Address);
-        using var files = new FileStore(_store.Address);
+        using var files = new RoomFiles(_store.Address);
         await node.Client.JoinAsync("raku", "ann");
         var file = await BringAsync(files, "raku", "ann", 5);
         var client = new ClientId(9);
@@ -105,8 +104,8 @@ public abstract class FileStoreTests : IDisposable
     [Fact]
     public async Task Nobody_has_any_number_of_files_that_no_message_names()
     {
-        using var files = new FileStore(_store.Address);
-        for (var i = 0; i < FileStore.WaitingMax; i++) Assert.True(await files.BeginAsync(New(1), "raku", "ann"));
+        using var files = new RoomFiles(_store.Address);
+        for (var i = 0; i < RoomFiles.WaitingMax; i++) Assert.True(await files.BeginAsync(New(1), "raku", "ann"));
         Assert.False(await files.BeginAsync(New(1), "perl", "ann"));
         Assert.True(await files.BeginAsync(New(1), "raku", "bob"));
     }
@@ -117,14 +116,15 @@ public abstract class FileStoreTests : IDisposable
 
     private static byte[] Content(int bytes) => [.. Enumerable.Range(0, bytes).Select(i => (byte)(i * 7))];
 
-    private static async Task<RoomFile> BringAsync(FileStore files, string room, string user, int bytes)
+    private static async Task<RoomFile> BringAsync(RoomFiles files, string room, string user, int bytes)
     {
         var file = New(bytes);
         Assert.True(await files.BeginAsync(file, room, user));
-        foreach (var (piece, content) in Content(bytes).Chunk(RoomFile.PieceBytes).Index()) await files.WriteAsync(file.Id, piece, content);
-        await files.FinishAsync(file.Id);
+        await files.WriteAsync(file, new MemoryStream(Content(bytes)), default);
         return file;
     }
+
+    private int Count(string table) => Convert.ToInt32(_store.Execute($"SELECT count(*) FROM {_store.Address.Table(table)}"), null);
 
     private Task<RoomReply> SayAsync(RoomNode node, string room, string user, params IReadOnlyList<RoomFile> files) =>
         node.Host.ExecuteAsync(room, new SayCommand(user, "") { Files = [.. files.Select(f => f.Id)] }, new CommandId(new ClientId(7), Interlocked.Increment(ref _command)), IRoomHost.Unordered);

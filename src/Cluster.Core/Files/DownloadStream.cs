@@ -1,0 +1,39 @@
+namespace ActorCluster.Files;
+
+/// <summary>A file's content could not be read to its end.</summary>
+internal sealed class DownloadException(string message, Exception? cause = null) : IOException(message, cause);
+
+/// <summary>Exactly so many bytes of a store's stream, which it disposes. A file that is cut short never looks whole.</summary>
+internal sealed class DownloadStream(Stream source, long length, string store) : ForwardStream
+{
+    private static readonly TimeSpan s_silenceMax = TimeSpan.FromMinutes(1);
+
+    private long _left = length;
+
+    /// <exception cref="DownloadException">The store has failed, or has fewer bytes.</exception>
+    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        buffer = buffer[..(int)Math.Min(buffer.Length, _left)];
+        if (buffer.IsEmpty) return 0;
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(s_silenceMax);
+        int read;
+        try
+        {
+            read = await source.ReadAsync(buffer, limit.Token).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new DownloadException($"The file store '{store}' has broken off: {cause.Message}", cause);
+        }
+
+        _left -= read;
+        return read > 0 ? read : throw new DownloadException($"The file store '{store}' lacks the last {_left} bytes of the file.");
+    }
+
+    protected override void Dispose(bool disposing)
+    {
+        if (disposing) source.Dispose();
+        base.Dispose(disposing);
+    }
+}

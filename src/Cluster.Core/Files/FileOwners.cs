@@ -1,0 +1,83 @@
+using System.Security.Cryptography;
+using System.Text;
+using ActorCluster.Entities;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Files;
+
+/// <summary>Which cluster has written an object, and may delete it. A copy of the database names the same objects, but must leave them alone.</summary>
+/// <remarks>
+/// An owner is a database's identity, its <i>origin</i>, together with a fingerprint of <c>Cluster:Secret</c>, its <i>seal</i>. A dump
+/// has another origin. A disk snapshot has the same, but runs as a cluster of its own only with another secret.
+/// </remarks>
+internal sealed class FileOwners(FileTables tables)
+{
+    private volatile Self? _self;
+
+    /// <summary>The node's secrets, the one in use first. If the tool has none, it takes the seal of the node that started last.</summary>
+    public IReadOnlyList<string>? Secrets { get; set; }
+
+    /// <summary>Run by a restore, which makes a copy even in the original's place.</summary>
+    public static string DisownAll(StoreAddress store) => $"UPDATE {store.Table(FileTables.OwnersName)} SET origin = ''";
+
+    /// <summary>The condition that the column names this cluster, with its parameters. It writes nothing.</summary>
+    public async Task<(string Sql, (string, object)[] Values)> IsOwnAsync(string column)
+    {
+        var self = await SelfAsync().ConfigureAwait(false);
+        return (
+            $"{column} IN (SELECT id FROM {tables.Owners} WHERE origin = @origin AND {tables.Store.Sql.Among("seal", "seals")})",
+            [("origin", self.Origin), ("seals", tables.Store.Sql.List(self.Seals))]);
+    }
+
+    /// <summary>Returns the owner of new objects. While the secret is rotated, it gives the cluster's owners the new seal.</summary>
+    public async Task<string> ClaimAsync()
+    {
+        var self = await SelfAsync().ConfigureAwait(false);
+        if (self.Claimed is { } claimed) return claimed;
+        var id = RandomNumberGenerator.GetHexString(32, lowercase: true);
+        var (isOwn, values) = await IsOwnAsync("id").ConfigureAwait(false);
+        var now = tables.Store.Sql.NowMs;
+        await tables.WriteAsync(
+        [
+            new($"UPDATE {tables.Owners} SET seal = @seal, at = {now} WHERE {isOwn}", [.. values, ("seal", self.Seals[0])]),
+            new(
+                $"""
+                INSERT INTO {tables.Owners}(id, origin, seal, at)
+                SELECT @id, @origin, @seal, {now} WHERE NOT EXISTS (SELECT 1 FROM {tables.Owners} WHERE {isOwn})
+                """,
+                [.. values, ("id", id), ("seal", self.Seals[0])]),
+        ]).ConfigureAwait(false);
+        var own = await tables.ReadAsync($"SELECT min(id) FROM {tables.Owners} WHERE {isOwn}", row => row.GetString(0), values).ConfigureAwait(false);
+        return self.Claimed = own[0];
+    }
+
+    /// <summary>Makes all objects this cluster's.</summary>
+    public async Task AdoptAllAsync()
+    {
+        var self = await SelfAsync().ConfigureAwait(false);
+        await tables.WriteAsync($"UPDATE {tables.Owners} SET origin = @origin, seal = @seal", ("origin", self.Origin), ("seal", self.Seals[0]))
+            .ConfigureAwait(false);
+    }
+
+    /// <summary>Slow, so that the table does not help to guess a weak secret.</summary>
+    private static string SealOf(string secret) => Convert.ToHexStringLower(
+        Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(secret), "actorcluster file owner"u8, 10_000, HashAlgorithmName.SHA256, 8));
+
+    private async Task<Self> SelfAsync()
+    {
+        if (_self is { } known) return known;
+        var origin = await HostException.OfStoreAsync(async () =>
+        {
+            await using var db = await tables.Store.OpenAsync(SessionKind.Prompt).ConfigureAwait(false);
+            return await tables.Store.Engine.IdentityAsync(db, tables.Store).ConfigureAwait(false);
+        }).ConfigureAwait(false);
+        var seals = Secrets?.Select(SealOf) ?? await tables.ReadAsync(
+            $"SELECT seal FROM {tables.Owners} ORDER BY at DESC LIMIT 1", row => row.GetString(0)).ConfigureAwait(false);
+        return _self = new Self(origin, [.. seals.DefaultIfEmpty("")]); // A cluster may have no secret.
+    }
+
+    private sealed record Self(string Origin, List<string> Seals)
+    {
+        public string? Claimed { get; set; }
+    }
+}

@@ -1,0 +1,62 @@
+using ActorCluster.Common;
+using ActorCluster.Entities;
+using ActorCluster.Hosting;
+
+namespace ActorCluster.Files;
+
+/// <summary>The stores that a process has, by their names. Thread-safe once it is configured.</summary>
+internal sealed class FileStores(FileTables tables) : IDisposable
+{
+    /// <summary>Announced by nodes that read files outside the database.</summary>
+    public const string Capability = "actorcluster:files";
+
+    private readonly Dictionary<string, GuardedFileStore> _others = new(StringComparer.OrdinalIgnoreCase);
+    private IFileStore? _s3;
+
+    public DatabaseFileStore Database { get; } = new(tables);
+
+    /// <summary>All but the database.</summary>
+    public IReadOnlyCollection<GuardedFileStore> Others => _others.Values;
+
+    /// <summary>That of <see cref="FileStoreOptions.Store"/>.</summary>
+    public IFileStore Preferred => field ??= Named(Options.Store);
+
+    public FileStoreOptions Options { get; private set; } = new();
+
+    /// <param name="options">Without faults.</param>
+    /// <param name="s3">Null if the application has not added that package.</param>
+    /// <param name="own">The application's own stores.</param>
+    /// <exception cref="ClusterStartException">The settings name a store that is not there.</exception>
+    public void Configure(FileStoreOptions options, S3Support? s3, IEnumerable<IFileStore> own)
+    {
+        Options = options;
+        if (options.Folder.Length > 0) Add(new FolderFileStore(options.Folder));
+        if (options.S3.Bucket.Length > 0)
+        {
+            Add(_s3 = s3?.Create(options.S3) ?? throw new ClusterStartException(
+                "Cluster:Files:S3 is set; reference the package ActorCluster.Files.S3, and call services.AddS3FileStore()."));
+        }
+
+        foreach (var store in own) Add(store);
+        if (Find(options.Store) is null) throw new ClusterStartException($"Cluster:Files:Store is '{options.Store}'; {Advice}");
+    }
+
+    /// <exception cref="HostException">This process has no such store.</exception>
+    public IFileStore Named(string name) =>
+        Find(name) ?? throw new HostException(HostFailure.StoreUnavailable, $"The file store '{name}' is not configured here; {Advice}");
+
+    public void Dispose() => (_s3 as IDisposable)?.Dispose();
+
+    private string Advice =>
+        $"there is {string.Join(", ", _others.Keys.Prepend(Database.Name))}. Cluster:Files:Folder adds folder, and Cluster:Files:S3 adds s3.";
+
+    private IFileStore? Find(string name) =>
+        name.Equals(Database.Name, StringComparison.OrdinalIgnoreCase) ? Database : _others.GetValueOrDefault(name);
+
+    private void Add(IFileStore store)
+    {
+        if (!PlainName.Is(store.Name) || Find(store.Name) is not null)
+            throw new ClusterStartException($"A file store is called '{store.Name}'; {PlainName.Mend}, and no other store's name.");
+        _others.Add(store.Name, new GuardedFileStore(store, tables));
+    }
+}

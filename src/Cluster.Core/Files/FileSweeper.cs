@@ -1,0 +1,91 @@
+using ActorCluster.Entities;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Files;
+
+/// <summary>Deletes contents that no file needs. Removing a file's row is thus what queues their deletion. Several nodes may run it.</summary>
+internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwners owners)
+{
+    /// <summary>After a move, downloads that have begun get so long to finish.</summary>
+    private static readonly TimeSpan s_formerKeptFor = TimeSpan.FromMinutes(10);
+
+    private static readonly TimeSpan s_abandonedAfter = FileContents.WriteMax + TimeSpan.FromHours(4);
+
+    /// <summary>Why the last sweep has left something; null if it has not.</summary>
+    public string? Warning { get; private set; }
+
+    private string IsOfNoFile => $"NOT EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file)";
+
+    /// <summary>Deletes the content of a file whose row is gone.</summary>
+    /// <exception cref="HostException">The database or a store has failed; <see cref="SweepAsync"/> does the rest.</exception>
+    public async Task SweepFileAsync(string file)
+    {
+        await stores.Database.DeleteAsync(file, default).ConfigureAwait(false);
+        await DeleteObjectsAsync($"o.file = @file AND {IsOfNoFile}", [("file", file)], default).ConfigureAwait(false);
+    }
+
+    /// <summary>Deletes all that is due. A store that fails does not hold up the others.</summary>
+    /// <exception cref="HostException">Something is left.</exception>
+    public async Task SweepAsync(CancellationToken stop)
+    {
+        var pieces = $"""
+            SELECT DISTINCT p.file FROM {tables.Pieces} p
+            WHERE p.file > @after AND (
+                NOT EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = p.file)
+                OR EXISTS (
+                    SELECT 1 FROM {tables.Objects} o
+                    WHERE o.file = p.file AND o.state = {ObjectState.Current} AND {tables.IsOlder("o.at", s_formerKeptFor)}))
+            """;
+        await foreach (var file in tables.EachAsync(pieces, row => row.GetString(0)).ConfigureAwait(false))
+            await stores.Database.DeleteAsync(file, stop).ConfigureAwait(false);
+        var isDue = $"""
+            ({IsOfNoFile}
+                OR (o.state = {ObjectState.Replaced} AND {tables.IsOlder("o.at", s_formerKeptFor)})
+                OR (o.state = {ObjectState.Pending} AND {tables.IsOlder("o.at", s_abandonedAfter)}))
+            """;
+        await DeleteObjectsAsync(isDue, [], stop).ConfigureAwait(false);
+        Warning = null;
+    }
+
+    /// <summary>Gives up a store that is gone for good. Its files stay lost, and deletions no longer wait for it.</summary>
+    public Task ForgetStoreAsync(string store) => tables.WriteAsync(
+        [.. ((string[])[tables.Objects, tables.Markers]).Select(table => new StoreStatement($"DELETE FROM {table} WHERE store = @store", ("store", store)))]);
+
+    /// <summary>The rows of another cluster's objects stay, so that they are deleted if this one adopts them.</summary>
+    private async Task DeleteObjectsAsync(string where, (string, object)[] values, CancellationToken stop)
+    {
+        var any = $"SELECT 1 FROM {tables.Objects} o WHERE {where} LIMIT 1";
+        if (await tables.ReadAsync(any, _ => true, values).ConfigureAwait(false) is []) return;
+        var (isOwn, ofOwner) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var due = tables.EachAsync(
+            $"""
+            SELECT o.id, o.store, o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", s_abandonedAfter)}
+            FROM {tables.Objects} o
+            WHERE o.id > @after AND {where} AND {isOwn}
+            """,
+            row => (Id: row.GetString(0), Store: row.GetString(1), MayStillBeWritten: row.GetBoolean(2)),
+            [.. values, .. ofOwner]);
+        Dictionary<string, HostException> failed = [];
+        await foreach (var found in due.ConfigureAwait(false))
+        {
+            if (failed.ContainsKey(found.Store)) continue;
+            try
+            {
+                await stores.Named(found.Store).DeleteAsync(found.Id, stop).ConfigureAwait(false);
+                if (!found.MayStillBeWritten) await ForgetAsync(found.Id).ConfigureAwait(false);
+            }
+            catch (HostException cause)
+            {
+                failed[found.Store] = cause;
+            }
+        }
+
+        if (failed.Count == 0) return;
+        var (store, failure) = failed.First();
+        Warning = $"Deleted files are left in the file store '{store}', and erasures wait for that. {failure.Message} "
+            + $"If it is gone for good, run: actorcluster files forget {store}";
+        throw failure;
+    }
+
+    private Task ForgetAsync(string id) => tables.WriteAsync($"DELETE FROM {tables.Objects} WHERE id = @id", ("id", id));
+}

@@ -1,0 +1,48 @@
+namespace ActorCluster.Files;
+
+/// <summary>A bucket of Amazon S3 or of a compatible server.</summary>
+public sealed class S3Options
+{
+    /// <summary>The name of an existing bucket. If it is empty, the default, there is no store <c>s3</c>.</summary>
+    public string Bucket { get; set; } = "";
+
+    /// <summary>A folder in the bucket, such as <c>chat/files</c>; empty for none.</summary>
+    public string Prefix { get; set; } = "";
+
+    /// <summary>The address of a compatible server, such as <c>https://s3.example.com</c>; empty for Amazon S3.</summary>
+    public string Url { get; set; } = "";
+
+    /// <summary>The bucket's region.</summary>
+    public string Region { get; set; } = "us-east-1";
+
+    /// <summary>The id of the access key.</summary>
+    public string AccessKey { get; set; } = "";
+
+    /// <summary>The secret of the access key.</summary>
+    public string Secret { get; set; } = "";
+
+    /// <summary>Instead of an access key, lets the AWS SDK find credentials: in its variables, profiles or the machine's role.</summary>
+    public bool FindCredentials { get; set; }
+
+    internal IEnumerable<string> Faults()
+    {
+        const string Section = "Cluster:Files:S3";
+        if (Bucket.Length == 0)
+        {
+            if ($"{Url}{AccessKey}{Prefix}".Length > 0) yield return $"{Section}:Bucket is missing; give the name of an existing bucket.";
+            yield break;
+        }
+
+        if (!Bucket.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' or '_'))
+            yield return $"{Section}:Bucket is '{Bucket}'; give only the bucket's name, and a folder in it as {Section}:Prefix.";
+        if (Url.Length > 0 && !(Uri.TryCreate(Url, UriKind.Absolute, out var url) && url is { Scheme: "http" or "https", UserInfo: "" }))
+            yield return $"{Section}:Url is no http or https address without a password; give one such as https://s3.example.com.";
+        if (Region.Length == 0 || !Region.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_'))
+            yield return $"{Section}:Region is '{Region}'; give one such as eu-central-1.";
+        if (!FindCredentials && (AccessKey.Length == 0 || Secret.Length == 0))
+            yield return $"{Section} has no credentials; give AccessKey and Secret, or set FindCredentials.";
+    }
+}
+
+/// <summary>Registered by the package ActorCluster.Files.S3.</summary>
+internal sealed record S3Support(Func<S3Options, IFileStore> Create);

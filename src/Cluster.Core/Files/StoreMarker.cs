@@ -1,0 +1,60 @@
+using System.Security.Cryptography;
+
+namespace ActorCluster.Files;
+
+/// <summary>An object with a random key, which the database records, so that all processes can tell the store from any other.</summary>
+/// <remarks>An unmounted share or a mistyped prefix looks like an empty store, which takes writes and confirms deletions.</remarks>
+internal sealed class StoreMarker(IFileStore store, FileTables tables)
+{
+    private string IsUnused => $"NOT EXISTS (SELECT 1 FROM {tables.Objects} WHERE store = @store)";
+
+    /// <param name="mayMark">Whether it may adopt a store that has no objects yet. The tool may not, since nodes must be able to read it.</param>
+    /// <exception cref="IOException">The store lacks it.</exception>
+    public async Task ExpectAsync(bool mayMark)
+    {
+        var recorded = await RecordedAsync().ConfigureAwait(false);
+        if (await IsThereAsync(recorded).ConfigureAwait(false)) return;
+        if (mayMark && (recorded is null || await IsUnusedAsync().ConfigureAwait(false)))
+        {
+            await RecordAsync(await WriteAsync().ConfigureAwait(false), IsUnused).ConfigureAwait(false);
+            recorded = await RecordedAsync().ConfigureAwait(false);
+            if (await IsThereAsync(recorded).ConfigureAwait(false)) return;
+        }
+
+        throw new IOException(recorded is null
+            ? "No node has reached it yet. Configure it on the nodes first."
+            : $"It lacks the object {recorded}, so it is not mounted, or is not the one that has the files.");
+    }
+
+    /// <summary>Writes a new one, and returns its key.</summary>
+    public async Task<string> WriteAsync()
+    {
+        var key = $"marker-{RandomNumberGenerator.GetHexString(16, lowercase: true)}";
+        var text = "ActorCluster keeps files here. Do not delete this one.\n"u8.ToArray();
+        await store.WriteAsync(key, new MemoryStream(text), text.Length, default).ConfigureAwait(false);
+        return key;
+    }
+
+    /// <param name="key">Of <see cref="WriteAsync"/>.</param>
+    /// <param name="replacesIf">The condition on which it replaces another one.</param>
+    public Task RecordAsync(string key, string replacesIf = "TRUE") => tables.WriteAsync(
+        $"""
+        INSERT INTO {tables.Markers}(store, marker) VALUES(@store, @marker)
+        ON CONFLICT (store) DO UPDATE SET marker = excluded.marker WHERE {replacesIf}
+        """,
+        ("store", store.Name), ("marker", key));
+
+    private async Task<bool> IsUnusedAsync() =>
+        (await tables.ReadAsync($"SELECT {IsUnused}", row => row.GetBoolean(0), ("store", store.Name)).ConfigureAwait(false))[0];
+
+    private async Task<string?> RecordedAsync() => (await tables.ReadAsync(
+        $"SELECT marker FROM {tables.Markers} WHERE store = @store", row => row.GetString(0), ("store", store.Name)).ConfigureAwait(false))
+        .FirstOrDefault();
+
+    private async Task<bool> IsThereAsync(string? key)
+    {
+        if (key is null) return false;
+        await using var marker = await store.OpenAsync(GuardedFileStore.Checked(key), 0, 1, default).ConfigureAwait(false);
+        return marker is not null;
+    }
+}

@@ -1,0 +1,164 @@
+using System.Data.Common;
+using ActorCluster.Entities;
+using ActorCluster.Files;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Which files there are, and which messages have them. Thread-safe.</summary>
+/// <remarks>Only what changes with a message is written in that message's commit. Calls throw <see cref="HostException"/> if they fail.</remarks>
+internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) : IRoomFiles, IDisposable
+{
+    /// <summary>Most files of one user that no message names.</summary>
+    public const int WaitingMax = 100;
+
+    /// <summary>So long a file may wait for its message.</summary>
+    public static readonly TimeSpan Waiting = TimeSpan.FromDays(1);
+
+    private const int SpeakingMax = 2;
+    private static readonly TimeSpan FirstTidying = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan TidyEvery = TimeSpan.FromHours(1);
+    private static readonly TimeSpan Margin = TimeSpan.FromHours(1); // A message must not name what another node is about to remove.
+
+    private readonly StoreReader _speaking = new(store, SpeakingMax); // Messages do not wait for downloads.
+    private readonly string _files = store.Table(FileTables.FilesName);
+
+    /// <summary>The rows <c>j</c> of the journal that have the message of the file <c>f</c>.</summary>
+    private readonly string _message = $"""
+        SELECT 1 FROM {store.Table(JournalSchema.Journal)} j
+        WHERE j.persistence_id = f.room AND j.sequence_number = f.message AND {store.Sql.IsFalse("j.deleted")}
+        """;
+
+    private Timer? _clock;
+
+    public FileContents Contents { get; } = new(store);
+
+    public long BytesMax => Contents.Stores.Options.BytesMax;
+
+    private FileTables Tables => Contents.Tables;
+
+    private (string, object) Oldest => ("oldest", oldest?.Invoke() ?? 0);
+
+    public async Task<bool> BeginAsync(RoomFile file, string room, string user)
+    {
+        var waiting = await Tables.ReadAsync(
+            $"SELECT count(*) FROM {_files} WHERE user_name = @user AND message <= 0", row => row.GetInt64(0), ("user", user)).ConfigureAwait(false);
+        if (waiting[0] >= WaitingMax) return false;
+        await Tables.WriteAsync(
+            $"INSERT INTO {_files}(id, room, user_name, name, type, bytes, at, message) VALUES(@id, @room, @user, @name, @type, @bytes, @at, -1)",
+            ("id", file.Id), ("room", RoomJournal.IdOf(room)), ("user", user), ("name", file.Name), ("type", file.Type), ("bytes", file.Bytes),
+            ("at", UnixMs(TimeSpan.Zero))).ConfigureAwait(false);
+        return true;
+    }
+
+    public async Task WriteAsync(RoomFile file, Stream content, CancellationToken cancel)
+    {
+        await Contents.AddAsync(file.Id, content, file.Bytes, cancel).ConfigureAwait(false);
+        await Tables.WriteAsync($"UPDATE {_files} SET message = 0 WHERE id = @id AND message = -1", ("id", file.Id)).ConfigureAwait(false);
+    }
+
+    public async Task DropAsync(string id)
+    {
+        await Tables.WriteAsync($"DELETE FROM {_files} WHERE id = @id", ("id", id)).ConfigureAwait(false);
+        await Contents.Sweeper.SweepFileAsync(id).ConfigureAwait(false);
+    }
+
+    public async Task<(RoomFile File, long Message)?> FindAsync(string room, string id) => await Tables.ReadAsync(
+        $"""
+        SELECT id, name, type, bytes, f.message FROM {_files} f
+        WHERE id = @id AND room = @room AND f.message > 0 AND EXISTS ({_message} AND j.created >= @oldest)
+        """,
+        row => (FileOf(row), row.GetInt64(4)), Oldest, ("id", id), ("room", RoomJournal.IdOf(room))).ConfigureAwait(false) is [var found]
+        ? found
+        : null;
+
+    public Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel) =>
+        Contents.OpenAsync(id, offset, length, cancel);
+
+    /// <inheritdoc cref="IRoomFiles.WaitingAsync" />
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids)
+    {
+        var found = await _speaking.ReadAsync(
+            new StoreStatement(
+                $"""
+                SELECT id, name, type, bytes FROM {_files}
+                WHERE {store.Sql.Among("id", "ids")} AND room = @room AND user_name = @user AND message = 0 AND at > @since
+                """,
+                ("ids", store.Sql.List(ids)), ("room", RoomJournal.IdOf(room)), ("user", user), ("since", UnixMs(Waiting - Margin))),
+            FileOf).ConfigureAwait(false);
+        return [.. ids.Select(id => found.Find(file => file.Id == id)).OfType<RoomFile>()];
+    }
+
+    Task<IReadOnlyList<RoomFile>> IRoomFiles.WaitingAsync(string room, string user, IReadOnlyList<string> ids) =>
+        HostException.OfStoreAsync(() => WaitingAsync(room, user, ids));
+
+    /// <summary>With a message that names them.</summary>
+    public StoreStatement Say(string room, long seq, IReadOnlyList<RoomFile> files) => new(
+        $"UPDATE {_files} SET message = @seq WHERE id IN ({string.Join(", ", files.Select((_, i) => $"@id{i}"))}) AND room = @room",
+        [.. files.Select((file, i) => ($"id{i}", (object)file.Id)), ("seq", seq), ("room", RoomJournal.IdOf(room))]);
+
+    /// <summary>With the end of the message that names them: nobody finds them any more. <see cref="Drop"/> is to follow.</summary>
+    public StoreStatement Delete(string room, long seq) =>
+        new($"DELETE FROM {_files} WHERE room = @room AND message = @seq", ("room", RoomJournal.IdOf(room)), ("seq", seq));
+
+    /// <summary>Removes their contents in the background. After a failure, <see cref="TidyAsync"/> finds what is left.</summary>
+    public void Drop(IReadOnlyList<RoomFile> files) => _ = QuietlyAsync(async () =>
+    {
+        foreach (var file in files) await DropAsync(file.Id).ConfigureAwait(false);
+    });
+
+    /// <summary>Removes the files whose messages are gone or never came, and all contents that no file needs.</summary>
+    public async Task TidyAsync(CancellationToken stop = default)
+    {
+        var overdue = Tables.EachAsync(
+            $"""
+            SELECT f.id FROM {_files} f
+            WHERE f.id > @after AND ((f.message <= 0 AND f.at < @before) OR (f.message > 0 AND NOT EXISTS ({_message})))
+            """,
+            row => row.GetString(0), ("before", UnixMs(Waiting)));
+        await foreach (var id in overdue.ConfigureAwait(false))
+        {
+            stop.ThrowIfCancellationRequested();
+            await Tables.WriteAsync($"DELETE FROM {_files} WHERE id = @id", ("id", id)).ConfigureAwait(false);
+        }
+
+        await Contents.Sweeper.SweepAsync(stop).ConfigureAwait(false);
+    }
+
+    /// <summary>A user's whole files, but for those of expired messages.</summary>
+    public IAsyncEnumerable<RoomFile> OfUserAsync(string user) => Tables.EachAsync(
+        $"""
+        SELECT id, name, type, bytes FROM {_files} f
+        WHERE user_name = @user AND id > @after AND (f.message = 0 OR EXISTS ({_message} AND j.created >= @oldest))
+        """,
+        FileOf, ("user", user), Oldest);
+
+    /// <summary>Removes a user's files, and the contents of all files whose messages were deleted.</summary>
+    public async Task DropAllOfAsync(string user, CancellationToken stop)
+    {
+        await Tables.WriteAsync($"DELETE FROM {_files} WHERE user_name = @user", ("user", user)).ConfigureAwait(false);
+        await TidyAsync(stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Tidies by itself from now on, until it is disposed. Several nodes may.</summary>
+    public void KeepTidy() => _clock = new Timer(_ => _ = QuietlyAsync(() => TidyAsync()), null, FirstTidying, TidyEvery);
+
+    public void Dispose()
+    {
+        _clock?.Dispose();
+        Contents.Dispose();
+    }
+
+    /// <summary>The node reports that the database or a store fails, and the next tidying finds the same files.</summary>
+    public static async Task QuietlyAsync(Func<Task> tidy)
+    {
+        try { await tidy().ConfigureAwait(false); }
+        catch (HostException) { }
+    }
+
+    private static RoomFile FileOf(DbDataReader row) => new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetInt64(3));
+
+    private static long UnixMs(TimeSpan ago) => (DateTimeOffset.UtcNow - ago).ToUnixTimeMilliseconds();
+}

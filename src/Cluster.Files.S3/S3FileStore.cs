@@ -1,0 +1,157 @@
+using System.Buffers;
+using System.Net;
+using Amazon;
+using Amazon.Runtime;
+using Amazon.S3;
+using Amazon.S3.Model;
+
+namespace ActorCluster.Files;
+
+/// <summary>Keeps each object in a bucket. It sends from memory, a part at a time, so that the SDK can sign and repeat each request.</summary>
+internal sealed class S3FileStore : IFileStore, IDisposable
+{
+    private const int PartBytes = 8 << 20;
+
+    private readonly AmazonS3Client _client;
+    private readonly string _bucket;
+    private readonly string _prefix;
+
+    public S3FileStore(S3Options options)
+    {
+        var config = new AmazonS3Config
+        {
+            // The SDK's newer checksums are rejected by several compatible servers.
+            RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
+            ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
+            ConnectTimeout = TimeSpan.FromSeconds(3),
+            Timeout = TimeSpan.FromMinutes(2),
+            MaxErrorRetry = 2,
+            BufferSize = ForwardStream.PieceBytes,
+        };
+        if (options.Url.Length > 0)
+        {
+            config.ServiceURL = options.Url;
+            config.AuthenticationRegion = options.Region;
+            config.ForcePathStyle = true;
+        }
+        else
+        {
+            config.RegionEndpoint = RegionEndpoint.GetBySystemName(options.Region);
+        }
+
+        _client = options.FindCredentials ? new(config) : new(new BasicAWSCredentials(options.AccessKey, options.Secret), config);
+        _bucket = options.Bucket;
+        _prefix = options.Prefix.Trim('/') is { Length: > 0 } prefix ? $"{prefix}/" : "";
+    }
+
+    public string Name => "s3";
+
+    public async Task WriteAsync(string key, Stream content, long length, CancellationToken cancel)
+    {
+        if (length > PartBytes)
+        {
+            await WriteInPartsAsync(_prefix + key, content, length, cancel).ConfigureAwait(false);
+            return;
+        }
+
+        var whole = await ReadPartAsync(content, length, cancel).ConfigureAwait(false);
+        var request = new PutObjectRequest { BucketName = _bucket, Key = _prefix + key, InputStream = whole.Open(), UseChunkEncoding = false };
+        await _client.PutObjectAsync(request, cancel).ConfigureAwait(false);
+        whole.Return();
+    }
+
+    public async Task<Stream?> OpenAsync(string key, long offset, long length, CancellationToken cancel)
+    {
+        try
+        {
+            var request = new GetObjectRequest { BucketName = _bucket, Key = _prefix + key, ByteRange = new(offset, offset + length - 1) };
+            var response = await _client.GetObjectAsync(request, cancel).ConfigureAwait(false);
+            if (offset == 0 || response.HttpStatusCode == HttpStatusCode.PartialContent) return response.ResponseStream;
+            response.Dispose();
+            throw new IOException("The server ignores the header Range.");
+        }
+        catch (AmazonS3Exception missing) when (missing.ErrorCode is "NoSuchKey" or "InvalidRange")
+        {
+            return null;
+        }
+    }
+
+    public async Task DeleteAsync(string key, CancellationToken cancel)
+    {
+        // The parts of an interrupted upload are no object, and would stay for good.
+        var begun = await _client.ListMultipartUploadsAsync(new ListMultipartUploadsRequest { BucketName = _bucket, Prefix = _prefix + key }, cancel)
+            .ConfigureAwait(false);
+        foreach (var upload in begun.MultipartUploads?.Where(upload => upload.Key == _prefix + key) ?? [])
+        {
+            try
+            {
+                await _client.AbortMultipartUploadAsync(_bucket, upload.Key, upload.UploadId, cancel).ConfigureAwait(false);
+            }
+            catch (AmazonS3Exception gone) when (gone.ErrorCode == "NoSuchUpload")
+            {
+                // Another node was first.
+            }
+        }
+
+        await _client.DeleteObjectAsync(_bucket, _prefix + key, cancel).ConfigureAwait(false);
+    }
+
+    public void Dispose() => _client.Dispose();
+
+    private static async Task<Part> ReadPartAsync(Stream content, long left, CancellationToken cancel)
+    {
+        var length = (int)Math.Min(left, PartBytes);
+        var part = new Part(ArrayPool<byte>.Shared.Rent(length), length);
+        await content.ReadExactlyAsync(part.Buffer.AsMemory(0, length), cancel).ConfigureAwait(false);
+        return part;
+    }
+
+    /// <summary>Reads the next part while one is being sent, so it holds two.</summary>
+    private async Task WriteInPartsAsync(string key, Stream content, long length, CancellationToken cancel)
+    {
+        var id = (await _client.InitiateMultipartUploadAsync(_bucket, key, cancel).ConfigureAwait(false)).UploadId;
+        List<PartETag> sent = [];
+        var sending = Task.CompletedTask;
+        try
+        {
+            for (var left = length; left > 0; left -= PartBytes)
+            {
+                var part = await ReadPartAsync(content, left, cancel).ConfigureAwait(false);
+                await sending.ConfigureAwait(false);
+                sending = Task.Run(() => SendAsync(part), cancel);
+            }
+
+            await sending.ConfigureAwait(false);
+        }
+        finally
+        {
+            await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // No part may arrive after the upload is aborted.
+        }
+
+        var complete = new CompleteMultipartUploadRequest { BucketName = _bucket, Key = key, UploadId = id, PartETags = sent };
+        await _client.CompleteMultipartUploadAsync(complete, cancel).ConfigureAwait(false);
+
+        async Task SendAsync(Part part)
+        {
+            var request = new UploadPartRequest
+            {
+                BucketName = _bucket,
+                Key = key,
+                UploadId = id,
+                PartNumber = sent.Count + 1,
+                InputStream = part.Open(),
+                UseChunkEncoding = false,
+            };
+            sent.Add(new PartETag(sent.Count + 1, (await _client.UploadPartAsync(request, cancel).ConfigureAwait(false)).ETag));
+            part.Return();
+        }
+    }
+
+    /// <summary>After a failure its buffer is not returned, since a request may still read it.</summary>
+    private sealed record Part(byte[] Buffer, int Length)
+    {
+        public MemoryStream Open() => new(Buffer, 0, Length, writable: false);
+
+        public void Return() => ArrayPool<byte>.Shared.Return(Buffer);
+    }
+}

@@ -1,0 +1,119 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Common;
+using ActorCluster.Files;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
+using ActorCluster.Tests.Cli;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Files;
+
+/// <summary>A cluster with one node and the room "lobby", and the tool with the same settings.</summary>
+internal sealed class FileSite : IAsyncDisposable
+{
+    private readonly TestCluster _cluster;
+    private readonly FileStoreOptions _options;
+
+    /// <param name="output">Gets the node's log.</param>
+    /// <param name="options">Read when a node starts, and by each call of the tool.</param>
+    /// <param name="database">A connection string of PostgreSQL; null for a new SQLite file.</param>
+    public FileSite(ITestOutputHelper output, FileStoreOptions options, string? database = null)
+    {
+        _options = options;
+        _cluster = new TestCluster(output)
+        {
+            Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(1) },
+            Services = (_, services) => services.AddS3FileStore(),
+            Settings = (_, node) =>
+            {
+                node.Files = options;
+                node.Secret = Secret;
+                node.Retention.JournalAge = TimeSpan.Zero;
+            },
+        };
+        Database = database ?? _cluster.Store;
+        Address = StoreLocation.Of(database is null ? new() { Sqlite = Database } : new() { Postgres = database });
+    }
+
+    public string Secret { get; set; } = "the secret of the original";
+
+    public string Database { get; }
+
+    public StoreAddress Address { get; }
+
+    public string Folder => _cluster.Folder;
+
+    public TestNode Node { get; private set; } = null!;
+
+    public IChatRooms Rooms => Node.Rooms;
+
+    public static byte[] Content(int bytes)
+    {
+        var content = new byte[bytes];
+        new Random(bytes).NextBytes(content);
+        return content;
+    }
+
+    public async Task<FileSite> StartAsync()
+    {
+        Node = _cluster.Start("node", Database);
+        await Node.ServesWithAsync();
+        await Rooms.JoinAsync("lobby", "ann");
+        return this;
+    }
+
+    public Task MarkedAsync() => TestCluster.UntilAsync("the node has marked its store", () => CountAsync(FileTables.MarkersName), count => count > 0);
+
+    public async Task RestartAsync()
+    {
+        await Node.StopAsync();
+        await StartAsync();
+    }
+
+    /// <summary>Sends a message with the file that <see cref="Content"/> gives for that length.</summary>
+    public async Task<(string Id, long Seq)> SendAsync(int bytes)
+    {
+        var file = await Rooms.UploadFromAsync("lobby", "ann", "plan.bin", new MemoryStream(Content(bytes)), bytes);
+        return (file.Id, (await Rooms.SendAsync("lobby", "ann", new("here") { Files = [file] })).Seq);
+    }
+
+    public async Task ExpectAsync(string id, int bytes)
+    {
+        var content = await Rooms.DownloadAsync("lobby", id);
+        Assert.True(content is not null && content.AsSpan().SequenceEqual(Content(bytes)), $"The file of {bytes} bytes has {content?.Length}.");
+    }
+
+    public Task TidyAsync() => ((RoomFiles)Node.Get<IRoomFiles>()).TidyAsync();
+
+    /// <summary>Tidies as two days later.</summary>
+    public async Task TidyLaterAsync()
+    {
+        foreach (var table in (string[])[FileTables.FilesName, FileTables.ObjectsName])
+            await AskAsync($"UPDATE {Address.Table(table)} SET at = at - {(long)TimeSpan.FromDays(2).TotalMilliseconds}");
+        await TidyAsync();
+    }
+
+    public async Task<long> CountAsync(string table) => (long)(await AskAsync($"SELECT count(*) FROM {Address.Table(table)}"))!;
+
+    public async Task<object?> AskAsync(string sql)
+    {
+        await using var db = await Address.OpenAsync(SessionKind.Bulk);
+        return await db.AskAsync(sql);
+    }
+
+    public Task<(int Code, string Said)> ToolAsync(params string[] words) => ToolTests.RunAsync(
+    [
+        .. words, "--store", Address.IsPostgres ? $"postgres:{Database}" : $"sqlite:{Database}",
+        .. OptionValues.Of(_options, "Cluster:Files").SelectMany(setting => (string[])["--files", $"{setting.Key}={setting.Value}"]),
+    ]);
+
+    /// <summary>Runs the tool, which must succeed. Returns what it said.</summary>
+    public async Task<string> RunAsync(params string[] words)
+    {
+        var (code, said) = await ToolAsync(words);
+        Assert.True(code == 0, said);
+        return said;
+    }
+
+    public ValueTask DisposeAsync() => _cluster.DisposeAsync();
+}

@@ -1,0 +1,189 @@
+using System.IO.Compression;
+using ActorCluster.Files;
+using ActorCluster.Storage;
+using ActorCluster.Tests.Cli;
+using ActorCluster.Users;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Files;
+
+/// <summary>What holds for every store outside the database.</summary>
+public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
+{
+    private const int Small = 300_001;
+
+    /// <summary>Three parts of S3.</summary>
+    private const int Large = 17_000_003;
+
+    private readonly List<FileSite> _sites = [];
+
+    protected abstract string Store { get; }
+
+    /// <summary>They name this test's own part of the store.</summary>
+    protected abstract FileStoreOptions Options { get; }
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public virtual async Task DisposeAsync()
+    {
+        foreach (var site in _sites) await site.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_file_is_read_from_any_byte_and_goes_with_its_message()
+    {
+        var site = await NewSite().StartAsync();
+        var (large, tiny) = (await site.SendAsync(Large), await site.SendAsync(1));
+
+        await site.ExpectAsync(large.Id, Large);
+        await site.ExpectAsync(tiny.Id, 1);
+        using var rest = new MemoryStream();
+        await using (var content = await site.Rooms.OpenFileAsync("lobby", large.Id, offset: Large - 70_000)) await content!.CopyToAsync(rest);
+        Assert.Equal(FileSite.Content(Large)[^70_000..], rest.ToArray());
+        Assert.Equal((2, 0), ((await ObjectsAsync()).Count, await site.CountAsync("ac_file_part")));
+
+        await site.Rooms.DeleteAsync("lobby", "ann", large.Seq);
+        await TestCluster.UntilAsync("its object is gone", ObjectsAsync, objects => objects.Count == 1);
+        await site.AskAsync($"DELETE FROM {site.Address.Table("ac_journal")} WHERE sequence_number = {tiny.Seq}"); // As the retention does.
+        await site.TidyAsync();
+        Assert.Empty(await ObjectsAsync());
+    }
+
+    [Theory]
+    [InlineData(Large - 1)]
+    [InlineData(Large + 1)]
+    public async Task Content_of_another_length_leaves_nothing(int bytes)
+    {
+        var site = await NewSite().StartAsync();
+
+        await Assert.ThrowsAsync<ArgumentException>(() => site.Rooms.UploadFromAsync("lobby", "ann", "a", new MemoryStream(new byte[bytes]), Large));
+
+        Assert.Empty(await ObjectsAsync());
+        await site.TidyLaterAsync();
+        Assert.Equal((0, 0), (await site.CountAsync(FileTables.FilesName), await site.CountAsync(FileTables.ObjectsName)));
+    }
+
+    [Fact]
+    public async Task An_export_has_the_content_and_an_erasure_removes_it()
+    {
+        var site = await NewSite().StartAsync();
+        var (id, _) = await site.SendAsync(Small);
+        var data = site.Node.Get<IUserData>();
+
+        using var export = new MemoryStream();
+        await data.ExportAsync("ann", export);
+        using var exported = new MemoryStream();
+        await new ZipArchive(export).GetEntry($"files/{id}/plan.bin")!.Open().CopyToAsync(exported);
+        Assert.Equal(FileSite.Content(Small), exported.ToArray());
+
+        await data.EraseAsync("ann").WaitAsync(TestCluster.Patience);
+        Assert.Empty(await ObjectsAsync());
+    }
+
+    [Fact]
+    public async Task Files_move_there_and_back_while_they_are_read_and_their_former_copies_go()
+    {
+        var site = await NewSite(store: "database").StartAsync();
+        await site.MarkedAsync();
+        List<(string Id, int Bytes)> files = [];
+        foreach (var bytes in Enumerable.Range(Small, 8)) files.Add(((await site.SendAsync(bytes)).Id, bytes));
+
+        foreach (var (target, objects, pieces) in ((string, int, int)[])[(Store, 8, 0), ("database", 0, 16)])
+        {
+            var move = site.RunAsync("files", "move", "--to", target);
+            do
+            {
+                await site.TidyAsync();
+                foreach (var (id, bytes) in files) await site.ExpectAsync(id, bytes);
+            }
+            while (!move.IsCompleted);
+
+            Assert.Contains("8 files", await move, StringComparison.Ordinal);
+            Assert.Contains(" 0 files", await site.RunAsync("files", "move", "--to", target), StringComparison.Ordinal);
+            await site.TidyLaterAsync();
+            Assert.Equal((objects, pieces), ((await ObjectsAsync()).Count, await site.CountAsync("ac_file_part")));
+            foreach (var (id, bytes) in files) await site.ExpectAsync(id, bytes);
+        }
+    }
+
+    [Fact]
+    public async Task The_files_of_a_database_of_0_2_1_are_moved_and_read_back_byte_for_byte()
+    {
+        var site = NewSite(onSqlite: true);
+        await using (var packed = new GZipStream(File.OpenRead("releases/e811d33/sqlite.db.gz"), CompressionMode.Decompress))
+        await using (var file = File.Create(site.Database))
+            await packed.CopyToAsync(file);
+        List<(string Room, string Id, byte[] Piece)> pieces;
+        await using (var db = await site.Address.OpenAsync(SessionKind.Bulk))
+        {
+            pieces = await db.ReadAsync(
+                row => (row.GetString(0)["room/".Length..], row.GetString(1), row.GetFieldValue<byte[]>(2)),
+                "SELECT room, id, data FROM ac_file JOIN ac_file_part ON file = id ORDER BY id, part");
+        }
+
+        Assert.Contains("Update the nodes first", (await site.ToolAsync("files", "move", "--to", Store)).Said, StringComparison.Ordinal);
+        await site.StartAsync();
+        await site.MarkedAsync();
+        Assert.Contains("2 files", await site.RunAsync("files", "move", "--to", Store), StringComparison.Ordinal);
+        await site.TidyLaterAsync();
+
+        Assert.Equal(0, await site.CountAsync("ac_file_part"));
+        foreach (var file in pieces.GroupBy(piece => (piece.Room, piece.Id)))
+            Assert.Equal(file.SelectMany(piece => piece.Piece), await site.Rooms.DownloadAsync(file.Key.Room, file.Key.Id));
+    }
+
+    [Fact]
+    public async Task A_restored_cluster_has_files_that_were_deleted_since_and_deletes_only_its_own_copies()
+    {
+        var site = await NewSite().StartAsync();
+        var (kept, deleted) = (await site.SendAsync(Small), await site.SendAsync(7));
+        await site.RunAsync("backup", Path.Combine(site.Folder, "backups"));
+        var backup = Directory.GetDirectories(Path.Combine(site.Folder, "backups")).Single();
+        await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await site.TidyAsync();
+
+        var restored = NewSite();
+        await restored.RunAsync("restore", backup);
+        await restored.StartAsync();
+        await restored.ExpectAsync(deleted.Id, 7);
+        foreach (var seq in (long[])[kept.Seq, deleted.Seq]) await restored.Rooms.DeleteAsync("lobby", "ann", seq);
+        await restored.TidyLaterAsync();
+
+        Assert.Single(await ObjectsAsync());
+        await site.ExpectAsync(kept.Id, Small);
+        await File.AppendAllTextAsync(Path.Combine(backup, "files", kept.Id), "x");
+        Assert.Contains("has changed", (await ToolTests.RunAsync("verify", backup)).Said, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_missing_object_is_found_by_check_and_stops_neither_a_move_nor_a_backup()
+    {
+        var site = await NewSite().StartAsync();
+        var lost = await site.SendAsync(5);
+        await RemoveAsync((await ObjectsAsync()).Single());
+        var whole = await site.SendAsync(6);
+
+        Assert.Null(await site.Rooms.DownloadAsync("lobby", lost.Id));
+        Assert.Contains("1 that were lost", await site.RunAsync("backup", Path.Combine(site.Folder, "backups")), StringComparison.Ordinal);
+        var (code, said) = await site.ToolAsync("check");
+        Assert.True(code == 1 && said.Contains(lost.Id, StringComparison.Ordinal) && !said.Contains(whole.Id, StringComparison.Ordinal), said);
+        Assert.Equal((1, """{"moved":1,"bytes":6,"unread":1}""" + "\n"), await site.ToolAsync("files", "move", "--to", "database", "--json"));
+    }
+
+    /// <summary>The keys of all that the store has, also of unfinished writes, but for its marker.</summary>
+    protected abstract Task<List<string>> ObjectsAsync();
+
+    protected abstract Task RemoveAsync(string key);
+
+    /// <summary>Null for SQLite.</summary>
+    protected virtual string? NewDatabase() => null;
+
+    private protected FileSite NewSite(string? store = null, bool onSqlite = false, Action<FileStoreOptions>? change = null)
+    {
+        var options = Options;
+        options.Store = store ?? Store;
+        change?.Invoke(options);
+        _sites.Add(new FileSite(output, options, onSqlite ? null : NewDatabase()));
+        return _sites[^1];
+    }
+}

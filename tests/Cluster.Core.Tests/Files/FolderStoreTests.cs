@@ -1,0 +1,168 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Common;
+using ActorCluster.Entities;
+using ActorCluster.Files;
+using ActorCluster.Rooms;
+using ActorCluster.Tests.Cli;
+using ActorCluster.Users;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Files;
+
+/// <summary>A folder beside SQLite, and the rules that are the same for all stores.</summary>
+public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(output)
+{
+    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("actorcluster-files-");
+
+    protected override string Store => "folder";
+
+    protected override FileStoreOptions Options => new() { Folder = Directory.CreateDirectory(Share).FullName };
+
+    private string Share => Path.Combine(_root.FullName, "共有 share");
+
+    public override async Task DisposeAsync()
+    {
+        await base.DisposeAsync();
+        _root.Remove();
+    }
+
+    [Fact]
+    public async Task An_unmounted_share_is_named_and_not_written_and_its_deletions_wait()
+    {
+        var site = await NewSite().StartAsync();
+        var (kept, deleted) = (await site.SendAsync(5), await site.SendAsync(6));
+        Directory.Move(Share, $"{Share}.away");
+        Directory.CreateDirectory(Share);
+
+        foreach (var call in (Func<Task>[])[() => site.SendAsync(7), () => site.ExpectAsync(kept.Id, 5)])
+            Assert.Contains("not mounted", (await Assert.ThrowsAsync<ChatRoomException>(call)).Message, StringComparison.Ordinal);
+        await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await Assert.ThrowsAsync<HostException>(site.TidyAsync);
+        Assert.Contains("not mounted", (await site.ToolAsync("check")).Said, StringComparison.Ordinal);
+        Assert.Equal(ExitCodes.Refused, (await site.ToolAsync("backup", Path.Combine(site.Folder, "backups"))).Code);
+        await site.RunAsync("backup", Path.Combine(site.Folder, "backups"), "--without-files");
+
+        Directory.Delete(Share); // It is still empty.
+        Directory.Move($"{Share}.away", Share);
+        await site.TidyAsync();
+        Assert.Single(await ObjectsAsync());
+        await site.ExpectAsync(kept.Id, 5);
+    }
+
+    [Fact]
+    public async Task The_tool_moves_nothing_into_another_folder_than_the_nodes_have()
+    {
+        var site = await NewSite(store: "database").StartAsync();
+        await site.MarkedAsync();
+        await site.SendAsync(5);
+        var other = Directory.CreateDirectory($"{Share}2");
+
+        var (code, said) = await ToolTests.RunAsync("files", "move", "--to", "folder", "--store", site.Database, "--files", $"Folder={other}");
+
+        Assert.True(code == ExitCodes.Refused && said.Contains("not the one", StringComparison.Ordinal), said);
+        Assert.Empty(other.GetFileSystemInfos());
+    }
+
+    [Fact]
+    public async Task An_erasure_waits_for_a_lost_store_until_that_is_forgotten()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        Directory.Delete(Share, recursive: true);
+
+        var erasure = site.Node.Get<IUserData>().EraseAsync("ann");
+        await TestCluster.UntilAsync(
+            "the node warns", () => site.Node.Status.Findings.Any(finding => finding.Text.Contains("files forget folder", StringComparison.Ordinal)));
+        Assert.False(erasure.IsCompleted);
+        Assert.Contains("\"leftovers\":1", await site.RunAsync("files", "--json"), StringComparison.Ordinal);
+
+        await site.RunAsync("files", "forget", "Folder", "--yes");
+        Assert.True((await erasure.WaitAsync(TestCluster.Patience)).IsDone);
+    }
+
+    [Fact]
+    public async Task A_cluster_on_a_copy_deletes_none_of_the_originals_files_until_it_adopts_them()
+    {
+        var site = await NewSite().StartAsync();
+        var (first, second) = (await site.SendAsync(5), await site.SendAsync(6));
+        var copy = NewSite();
+        await site.AskAsync($"VACUUM INTO '{copy.Database}'");
+        await site.Node.StopAsync();
+        await copy.AskAsync("UPDATE ac_life SET state = 'Out'");
+        await copy.StartAsync();
+
+        await copy.ExpectAsync(first.Id, 5);
+        await copy.Rooms.DeleteAsync("lobby", "ann", first.Seq);
+        await copy.TidyLaterAsync();
+        Assert.Equal(2, (await ObjectsAsync()).Count);
+        Assert.Contains("files adopt", await copy.RunAsync("check"), StringComparison.Ordinal);
+
+        await copy.RunAsync("files", "adopt", "--yes");
+        await copy.Rooms.DeleteAsync("lobby", "ann", second.Seq);
+        await copy.TidyAsync();
+        Assert.Empty(await ObjectsAsync());
+    }
+
+    [Fact]
+    public async Task A_rotated_secret_keeps_the_files_but_a_snapshot_with_another_secret_deletes_none()
+    {
+        var site = await NewSite().StartAsync();
+        var (first, second) = (await site.SendAsync(5), await site.SendAsync(6));
+        site.Secret = $"the new secret,{site.Secret}";
+        await site.RestartAsync();
+        await ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Owners.ClaimAsync(); // As the node does by itself, at any moment.
+
+        foreach (var (secret, seq) in ((string, long)[])[("the new secret", first.Seq), ("that of a snapshot", second.Seq)])
+        {
+            site.Secret = secret;
+            await site.RestartAsync();
+            await site.Rooms.DeleteAsync("lobby", "ann", seq);
+            await site.TidyLaterAsync();
+            Assert.Single(await ObjectsAsync());
+        }
+    }
+
+    [Fact]
+    public async Task Files_stay_in_the_database_while_an_older_node_runs()
+    {
+        var site = await NewSite().StartAsync();
+        await site.AskAsync($"UPDATE ac_life SET roles = replace(roles, '{FileStores.Capability}', 'older')");
+        await TestCluster.UntilAsync("the node knows", () => !((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.MayLeaveDatabase());
+
+        await site.SendAsync(5);
+
+        Assert.Empty(await ObjectsAsync());
+        Assert.Contains("Update it first", (await site.ToolAsync("files", "move", "--to", "folder")).Said, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_size_limit_is_a_setting_and_a_file_that_is_cut_short_is_an_error()
+    {
+        var site = await NewSite(change: options => options.MaxSize = "1,5 kb").StartAsync();
+        Assert.Contains("1.5 KB", (await Assert.ThrowsAsync<ArgumentException>(() => site.SendAsync(1_537))).Message, StringComparison.Ordinal);
+        var file = await site.SendAsync(1_536);
+
+        await File.WriteAllBytesAsync((await ObjectsAsync()).Single(), [1]);
+
+        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", file.Id));
+        Assert.Contains(file.Id, (await site.ToolAsync("check")).Said, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_row_of_the_database_cannot_name_a_path_outside_the_folder()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        var outside = Path.Combine(_root.FullName, "secret");
+        await File.WriteAllTextAsync(outside, "12345");
+
+        await site.AskAsync($"UPDATE ac_file_object SET id = '{outside}'");
+
+        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", file.Id));
+    }
+
+    protected override Task<List<string>> ObjectsAsync() =>
+        Task.FromResult(Directory.GetFiles(Share, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file).Length == 32).ToList());
+
+    protected override Task RemoveAsync(string key) => Task.Run(() => File.Delete(key));
+}

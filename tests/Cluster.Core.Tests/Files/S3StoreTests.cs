@@ -1,0 +1,68 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Files;
+using ActorCluster.Tests.Shared;
+using Amazon.S3.Model;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Files;
+
+/// <summary>SeaweedFS beside PostgreSQL.</summary>
+[Trait(Needs.Name, Needs.Program)]
+public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper output) : FileStoreTests(output), IClassFixture<S3StoreTests.Servers>
+{
+    private readonly string _prefix = $"our files/{Guid.NewGuid():N}";
+
+    protected override string Store => "s3";
+
+    protected override FileStoreOptions Options => new() { S3 = servers.S3.OptionsFor($"/{_prefix}/") };
+
+    [Theory]
+    [InlineData("secret", "signature")]
+    [InlineData("address", "refused")]
+    public async Task A_bucket_that_cannot_be_used_is_a_warning_with_its_cause_and_the_chat_goes_on(string wrong, string cause)
+    {
+        var site = await NewSite(change: options =>
+        {
+            if (wrong == "secret") options.S3.Secret = "another";
+            else options.S3.Url = $"http://127.0.0.1:{TestPorts.Next()}";
+        }).StartAsync();
+
+        var failure = await Assert.ThrowsAsync<ChatRoomException>(() => site.SendAsync(5));
+
+        Assert.Contains(cause, failure.Message, StringComparison.Ordinal);
+        Assert.Equal(RoomRefusal.None, (await site.Rooms.SayAsync("lobby", "ann", "No file, then")).Refusal);
+        await TestCluster.UntilAsync(
+            "the node warns", () => site.Node.Status.Findings.Any(finding => !finding.IsFault && finding.Text == failure.Message));
+    }
+
+    protected override async Task<List<string>> ObjectsAsync()
+    {
+        var client = servers.S3.Client;
+        var whole = await client.ListObjectsV2Async(new ListObjectsV2Request { BucketName = SeaweedServer.Bucket, Prefix = _prefix });
+        var begun = await client.ListMultipartUploadsAsync(SeaweedServer.Bucket);
+        IEnumerable<string> keys = [.. whole.S3Objects?.Select(one => one.Key) ?? [], .. begun.MultipartUploads?.Select(one => one.Key) ?? []];
+        return [.. keys.Where(key => key.Contains(_prefix, StringComparison.Ordinal) && key.Split('/')[^1].Length == 32)];
+    }
+
+    protected override Task RemoveAsync(string key) => servers.S3.Client.DeleteObjectAsync(SeaweedServer.Bucket, key);
+
+    protected override string NewDatabase()
+    {
+        var name = PostgresServer.NewSchema();
+        servers.Postgres.Execute($"CREATE DATABASE {name}");
+        return $"{servers.Postgres.ConnectionString};Database={name}";
+    }
+
+    public sealed class Servers : IDisposable
+    {
+        public PostgresServer Postgres { get; } = new();
+
+        internal SeaweedServer S3 { get; } = new();
+
+        public void Dispose()
+        {
+            S3.Dispose();
+            Postgres.Dispose();
+        }
+    }
+}

@@ -1,0 +1,27 @@
+using ActorCluster.MultiNode.Tests.Nemesis.Mirror;
+using ActorCluster.MultiNode.Tests.Nodes;
+
+namespace ActorCluster.MultiNode.Tests;
+
+/// <summary>The files of <c>actorcluster mirror</c> on three hosts. Each run also checks the journal and the feed.</summary>
+[Collection(nameof(NodeProcesses))]
+[Trait(Needs.Name, Needs.Root)]
+public sealed class MirrorTests(ITestOutputHelper output)
+{
+    [Fact]
+    public Task The_standby_takes_over_and_the_repaired_server_catches_up() => RunAsync("primary-dies");
+
+    [Theory]
+    [Trait(Duration.Name, Duration.Long)]
+    [InlineData("failback,standby-dies,witness-dies")]
+    [InlineData("servers-cut,primary-witness-cut,standby-witness-cut")]
+    [InlineData("primary-cut-off,primary-paused")]
+    [InlineData("survivor-dies,disk-lost")]
+    public Task No_fault_loses_a_message_or_promotes_a_stale_standby(string faults) => RunAsync(faults);
+
+    private async Task RunAsync(string faults)
+    {
+        var report = await NemesisTests.RunAsync(output, "--scenario", MirrorRun.Scenario, "--only", faults, "--users", "4");
+        Assert.True(report.GetProperty("feedEvents").GetInt64() > 100, "The feed was not checked.");
+    }
+}
