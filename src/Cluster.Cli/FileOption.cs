@@ -30,13 +30,15 @@ internal static class FileOption
 
         foreach (var setting in given.GetValue(Settings) ?? [])
         {
-            if (setting.Split('=', 2) is not [var name, var value]) throw new RefusalException("--files takes KEY=VALUE, such as Folder=/mnt/chat.");
+            if (setting.Split('=', 2) is not [var name, var value])
+                throw new RefusalException("--files takes KEY=VALUE, such as Folder=/mnt/chat.");
             var key = KeyOf(name);
             values[key.StartsWith(Section, StringComparison.OrdinalIgnoreCase) ? key : Section + key] = value;
         }
 
         var options = new ClusterOptions();
-        if (ClusterOptionsBinder.Bind(options, values).AddRange(options.Files.Faults()) is [var fault, ..]) throw new RefusalException(fault);
+        if (ClusterOptionsBinder.Bind(options, values).AddRange(options.Files.Faults()) is [var fault, ..])
+            throw new RefusalException(fault);
         var contents = new FileContents(store);
         contents.Stores.Configure(options.Files, S3Services.Support, []);
         if (SecretOfEnvironment() is { Length: > 0 } secret) contents.Owners.Secrets = CommaList.Split(secret);

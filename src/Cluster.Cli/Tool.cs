@@ -19,7 +19,8 @@ internal static class Tool
         {
             if (FormerTool.IsMeant(words)) return await FormerTool.RunAsync(words).ConfigureAwait(false);
             var root = new RootCommand("Manages a cluster and its database.") { ExplainVerb.Make(), StatusVerb.Make(), CheckVerb.Make(), Version() };
-            foreach (var verb in NodeVerbs.Make().Concat([SettingsVerb.Make(), ImportVerb.Make(), MirrorVerb.Make(), FilesVerb.Make(), .. BackupVerbs.Make()])) root.Add(verb);
+            Command[] others = [SettingsVerb.Make(), ImportVerb.Make(), MirrorVerb.Make(), FilesVerb.Make(), .. BackupVerbs.Make()];
+            foreach (var verb in NodeVerbs.Make().Concat(others)) root.Add(verb);
             foreach (var (name, does) in FormerTool.Verbs) root.Add(new Command(name, $"Classic engine: {does}"));
             root.Add(Output.Json);
             root.Add(FormerTool.Flag);

@@ -7,7 +7,9 @@ using Amazon.S3.Model;
 
 namespace ActorCluster.Files;
 
-/// <summary>Keeps each object in a bucket. It sends from memory, a part at a time, so that the SDK can sign and repeat each request.</summary>
+/// <summary>
+/// Keeps each object in a bucket. It sends from memory, a part at a time, so that the SDK can sign and repeat each request.
+/// </summary>
 internal sealed class S3FileStore : IFileStore, IDisposable
 {
     private const int PartBytes = 8 << 20;
@@ -55,7 +57,13 @@ internal sealed class S3FileStore : IFileStore, IDisposable
         }
 
         var whole = await ReadPartAsync(content, length, cancel).ConfigureAwait(false);
-        var request = new PutObjectRequest { BucketName = _bucket, Key = _prefix + key, InputStream = whole.Open(), UseChunkEncoding = false };
+        var request = new PutObjectRequest
+        {
+            BucketName = _bucket,
+            Key = _prefix + key,
+            InputStream = whole.Open(),
+            UseChunkEncoding = false,
+        };
         await _client.PutObjectAsync(request, cancel).ConfigureAwait(false);
         whole.Return();
     }
@@ -79,7 +87,8 @@ internal sealed class S3FileStore : IFileStore, IDisposable
     public async Task DeleteAsync(string key, CancellationToken cancel)
     {
         // The parts of an interrupted upload are no object, and would stay for good.
-        var begun = await _client.ListMultipartUploadsAsync(new ListMultipartUploadsRequest { BucketName = _bucket, Prefix = _prefix + key }, cancel)
+        var begun = await _client.ListMultipartUploadsAsync(
+            new ListMultipartUploadsRequest { BucketName = _bucket, Prefix = _prefix + key }, cancel)
             .ConfigureAwait(false);
         foreach (var upload in begun.MultipartUploads?.Where(upload => upload.Key == _prefix + key) ?? [])
         {

@@ -75,7 +75,8 @@ internal static class AccountPages
         var account = admin.Locator("#users li", new() { HasText = "taro" });
         var export = await admin.RunAndWaitForDownloadAsync(() => account.GetByText("Daten exportieren").ClickAsync());
         using (var zip = await ZipFile.OpenReadAsync(await export.PathAsync()))
-            Assert.Contains(zip.Entries, entry => new StreamReader(entry.Open()).ReadToEnd().Contains("Thank you", StringComparison.Ordinal));
+            Assert.Contains(
+                zip.Entries, entry => new StreamReader(entry.Open()).ReadToEnd().Contains("Thank you", StringComparison.Ordinal));
         await account.GetByText("Daten löschen").ClickAsync();
         await admin.AgreeAsync();
         await Expect(admin.Locator("#notice")).ToContainTextAsync("sind gelöscht", new() { Timeout = 30_000 });

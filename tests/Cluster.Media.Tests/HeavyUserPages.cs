@@ -70,7 +70,8 @@ internal static class HeavyUserPages
         Assert.InRange(slowest.TotalSeconds, 0, 3);
         var reads = 6 + (watch.Elapsed.TotalSeconds / 2); // The documented pace. The devices share each read.
         Assert.InRange(answers[1], 1, reads * devices.Length / 2);
-        Console.WriteLine($"{answers[0]} read marks and {answers[1]} lists in a loop: others wait {slowest.TotalMilliseconds:0} ms at most");
+        Console.WriteLine(
+            $"{answers[0]} read marks and {answers[1]} lists in a loop: others wait {slowest.TotalMilliseconds:0} ms at most");
     }
 
     private static async Task<ClusterClient> ConnectAsync(string user, string[] rooms)

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorCluster.Admin;
+using ActorCluster.Diagnostics;
 using ActorCluster.Gateway;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -13,6 +14,8 @@ namespace ActorCluster.Media.Tests;
 internal sealed class LargeCentre : IOperator
 {
     private const int Nodes = 100, Rooms = 10_000, PageRows = 50;
+
+    private static readonly Replication s_alone = new("10.0.0.1", Hosts: 2, [new("server2", "10.0.0.2", IsSynchronous: false, 4_096, 0.5)]);
 
     private int _pushes;
 
@@ -40,6 +43,8 @@ internal sealed class LargeCentre : IOperator
             """);
         await page.GotoAsync($"{app.Urls.Single()}/cluster");
         var (painted, heap) = (await page.EvaluateAsync<double>("painted"), 0.0);
+        await page.ReadsAsync("#alarm", "only one copy");
+        await page.ReadsAsync("#databases", "4,096 byte");
         await page.ClickAsync("#parts >> text=Rooms");
         for (var shown = PageRows; shown < Rooms; shown += PageRows)
         {
@@ -57,7 +62,12 @@ internal sealed class LargeCentre : IOperator
         var (after, push) = ((int)(asked.Number("after", Rooms) ?? 0), Interlocked.Increment(ref _pushes));
         return Task.FromResult(view == "rooms"
             ? new JsonObject { ["rooms"] = Shown.Table(Enumerable.Range(after, PageRows), Room), ["next"] = after + PageRows < Rooms ? $"{after + PageRows}" : "" }
-            : new JsonObject { ["node"] = "node0", ["nodes"] = Shown.Table(Enumerable.Range(0, Nodes), Node) });
+            : new JsonObject
+            {
+                ["node"] = "node0",
+                ["nodes"] = Shown.Table(Enumerable.Range(0, Nodes), Node),
+                ["databases"] = s_alone.ToRows(),
+            });
 
         JsonObject Node(int i) => JsonNode.Parse($$"""
             {"name":"node{{i}}","description":"Rack {{i}}","mode":"Worker","health":"up","zone":"zone{{i % 4}}","shards":3,"conferences":9,"mediaLoad":0.{{i + push}},"jobs":{{push}}}

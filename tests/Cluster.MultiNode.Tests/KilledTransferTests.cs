@@ -18,7 +18,8 @@ public sealed class KilledTransferTests : IAsyncDisposable
 
     private string Share => Directory.CreateDirectory(_cluster.Folder.At("share")).FullName;
 
-    private string[] Objects => [.. Directory.GetFiles(Share, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file).Length == 32)];
+    private string[] Objects =>
+        [.. Directory.GetFiles(Share, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file).Length == 32)];
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
@@ -84,7 +85,8 @@ public sealed class KilledTransferTests : IAsyncDisposable
         using var files = new Rooms.RoomFiles(store);
         files.Contents.Stores.Configure(new() { Folder = Share }, null, []);
         files.Contents.Owners.Secrets = [SampleCluster.Secret];
-        foreach (var table in (string[])["ac_file", "ac_file_object"]) await files.Contents.Tables.WriteAsync($"UPDATE {table} SET at = at - 172800000");
+        foreach (var table in (string[])["ac_file", "ac_file_object"])
+            await files.Contents.Tables.WriteAsync($"UPDATE {table} SET at = at - 172800000");
         await files.TidyAsync();
         Assert.Equal([0], await files.Contents.Tables.ReadAsync("SELECT count(*) FROM ac_file_part", row => row.GetInt64(0)));
     }

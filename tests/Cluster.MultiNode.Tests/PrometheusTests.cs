@@ -62,7 +62,8 @@ public sealed partial class PrometheusTests : IAsyncDisposable
         Assert.Equal(0, await Tool.RunAsync(["backup", _cluster.Folder.At("backups"), "--store", _cluster.Store], TextWriter.Null, TextWriter.Null));
 
         // Only a node with a feed handler, or on PostgreSQL, has those that are left out.
-        foreach (var metric in MetricsOfRules().Where(name => name != "actorcluster_feed_lag_seconds" && !IsOfPostgres(name))) await HasAsync(metric);
+        foreach (var metric in MetricsOfRules().Where(name => name != "actorcluster_feed_lag_seconds" && !IsOfPostgres(name)))
+            await HasAsync(metric);
         await HasAsync("actorcluster_messages_total == 1 and actorcluster_client_connections == 1");
         await HasAsync("dotnet_process_memory_working_set_bytes and dotnet_process_cpu_count");
         await ShowsUsageAsync();
@@ -79,7 +80,8 @@ public sealed partial class PrometheusTests : IAsyncDisposable
         using var standby = primary.Standby();
         primary.Restart("synchronous_standby_names=*");
         var store = $"{primary.ConnectionString};Host={primary.Host},{standby.Host}";
-        _cluster.Nodes.Add(_cluster.Add("node1", "--Metrics:Secret", Token, "--Cluster:Store:Sqlite", null, "--Cluster:Store:Postgres", store));
+        _cluster.Nodes.Add(
+            _cluster.Add("node1", "--Metrics:Secret", Token, "--Cluster:Store:Sqlite", null, "--Cluster:Store:Postgres", store));
         File.WriteAllText(_cluster.Folder.At("token"), Token);
         await _cluster.StartAsync();
         await using var prometheus = StartPrometheus();
@@ -95,7 +97,8 @@ public sealed partial class PrometheusTests : IAsyncDisposable
         Assert.Equal(["one copy"], (await ReadAsync(usage))["databases"]!.AsArray().Select(row => (string?)row!["state"]));
     }
 
-    private static IEnumerable<string> MetricsOfRules() => MetricName().Matches(File.ReadAllText(Rules)).Select(name => name.Value).Distinct();
+    private static IEnumerable<string> MetricsOfRules() =>
+        MetricName().Matches(File.ReadAllText(Rules)).Select(name => name.Value).Distinct();
 
     private static bool IsOfPostgres(string metric) => metric.StartsWith("actorcluster_database_", StringComparison.Ordinal);
 

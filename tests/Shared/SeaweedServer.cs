@@ -26,7 +26,8 @@ internal sealed class SeaweedServer : IDisposable
             {"identities":[{"name":"tests","credentials":[{"accessKey":"{{AccessKey}}","secretKey":"{{Secret}}"}],
               "actions":["Admin","Read","Write","List"]}]}
             """);
-        string[] ports = ["master.port", "master.port.grpc", "volume.port", "volume.port.grpc", "filer.port", "filer.port.grpc", "s3.port.grpc"];
+        string[] ports = ["master.port", "master.port.grpc", "volume.port", "volume.port.grpc", "filer.port", "filer.port.grpc",
+            "s3.port.grpc"];
         _guard = Process.Start(new ProcessStartInfo("setsid",
         [
             "sh", "-c", """ "$@" >log 2>&1 & cat >/dev/null; kill -KILL $!; wait; rm -rf "$PWD" """, "sh", FindProgram(),
@@ -47,9 +48,10 @@ internal sealed class SeaweedServer : IDisposable
 
     public AmazonS3Client Client { get; }
 
-    private string Url => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}");
+    private string Url => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}/");
 
-    public S3Options OptionsFor(string prefix) => new() { Bucket = Bucket, Prefix = prefix, Url = Url, AccessKey = AccessKey, Secret = Secret };
+    public S3Options OptionsFor(string prefix) =>
+        new() { Bucket = Bucket, Prefix = prefix, Url = Url, AccessKey = AccessKey, Secret = Secret };
 
     public void Dispose()
     {
@@ -61,7 +63,8 @@ internal sealed class SeaweedServer : IDisposable
 
     /// <summary>On the PATH, or where tests/install.sh puts it.</summary>
     private static string FindProgram() => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-        .Append(Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache", "actorcluster", "seaweedfs", "bin"))
+        .Append(
+            Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache", "actorcluster", "seaweedfs", "bin"))
         .Select(folder => Path.Combine(folder, "weed")).FirstOrDefault(File.Exists)
         ?? throw new InvalidOperationException("SeaweedFS is missing. Install it: tests/install.sh s3");
 

@@ -24,7 +24,8 @@ internal static class LargeFiles
         return await RunAsync("files-s3", options, folder, new() { S3 = server.OptionsFor("") }, store).ConfigureAwait(false);
     }
 
-    private static async Task<Figure> RunAsync(string name, BenchOptions options, TempFolder folder, FileStoreOptions files, IFileStore store)
+    private static async Task<Figure> RunAsync(
+        string name, BenchOptions options, TempFolder folder, FileStoreOptions files, IFileStore store)
     {
         var bytes = (long)options.Megabytes << 20;
         files.Store = store.Name;
@@ -32,7 +33,8 @@ internal static class LargeFiles
         string[] settings = [.. OptionValues.Of(files, "Cluster:Files").Select(setting => $"--{setting.Key}={setting.Value}")];
         await using var nodes = new NodeSet(1, Servers.Sample, folder.Path, null, settings);
         await nodes.StartAllAsync(default).ConfigureAwait(false);
-        using var http = new HttpClient { BaseAddress = new(nodes[0].Clients, "/api/chat/rooms/lobby/"), Timeout = Timeout.InfiniteTimeSpan };
+        using var http = new HttpClient { Timeout = Timeout.InfiniteTimeSpan };
+        http.BaseAddress = new(nodes[0].Clients, "/api/chat/rooms/lobby/");
         (await http.PutAsync(Signed("members/me?"), null).ConfigureAwait(false)).EnsureSuccessStatusCode();
         await ThroughNodeAsync(http, 1 << 20).ConfigureAwait(false);
 
@@ -67,7 +69,8 @@ internal static class LargeFiles
         var up = watch.Elapsed;
         using var message = new StringContent($$"""{"text":"here","files":["{{id}}"]}""", Encoding.UTF8, "application/json");
         await PostAsync(http, "messages?", message).ConfigureAwait(false);
-        return Speeds.Of(bytes, up, await ReadAsync(bytes, async () => await http.GetStreamAsync(Signed($"files/{id}?")).ConfigureAwait(false)).ConfigureAwait(false));
+        var down = ReadAsync(bytes, async () => await http.GetStreamAsync(Signed($"files/{id}?")).ConfigureAwait(false));
+        return Speeds.Of(bytes, up, await down.ConfigureAwait(false));
     }
 
     private static async Task<Speeds> AloneAsync(IFileStore store, long bytes)
@@ -75,7 +78,8 @@ internal static class LargeFiles
         var key = Guid.NewGuid().ToString("N");
         var watch = Stopwatch.StartNew();
         await store.WriteAsync(key, new Noise(bytes), bytes, default).ConfigureAwait(false);
-        var speeds = Speeds.Of(bytes, watch.Elapsed, await ReadAsync(bytes, () => store.OpenAsync(key, 0, bytes, default)).ConfigureAwait(false));
+        var speeds = Speeds.Of(
+            bytes, watch.Elapsed, await ReadAsync(bytes, () => store.OpenAsync(key, 0, bytes, default)).ConfigureAwait(false));
         await store.DeleteAsync(key, default).ConfigureAwait(false);
         return speeds;
     }
@@ -99,7 +103,8 @@ internal static class LargeFiles
     /// <summary>In megabytes a second.</summary>
     private sealed record Speeds(double Up, double Down)
     {
-        public static Speeds Of(long bytes, TimeSpan up, TimeSpan down) => new((bytes >> 20) / up.TotalSeconds, (bytes >> 20) / down.TotalSeconds);
+        public static Speeds Of(long bytes, TimeSpan up, TimeSpan down) =>
+            new((bytes >> 20) / up.TotalSeconds, (bytes >> 20) / down.TotalSeconds);
     }
 
     /// <summary>Bytes that a store cannot compress, at the cost of a copy.</summary>

@@ -15,7 +15,8 @@ internal static class BackupVerbs
     private static readonly Argument<string> Shelf = new("FOLDER") { Description = "Gets a folder for each backup, called by its time." };
     private static readonly Argument<string> One = new("BACKUP") { Description = "The folder of one backup." };
     private static readonly Option<int?> Keep = new("--keep") { Description = "Afterwards delete all but so many backups of this store." };
-    private static readonly Option<bool> WithoutFiles = new("--without-files") { Description = "Leave out the files that are outside the database." };
+    private static readonly Option<bool> WithoutFiles =
+        new("--without-files") { Description = "Leave out the files that are outside the database." };
 
     public static IEnumerable<Command> Make() =>
     [
@@ -71,9 +72,11 @@ internal static class BackupVerbs
     private static async Task TellOfFilesAsync(ParseResult given, Backup backup, FileContents files)
     {
         var error = given.InvocationConfiguration.Error;
-        if (backup.Manifest.Files is not null) await error.WriteLineAsync($"the backup's files went to: {files.Stores.Preferred.Name}").ConfigureAwait(false);
+        if (backup.Manifest.Files is not null)
+            await error.WriteLineAsync($"the backup's files went to: {files.Stores.Preferred.Name}").ConfigureAwait(false);
         if ((await new FileInventory(files).UseAsync().ConfigureAwait(false)).Sum(use => use.Borrowed) is > 0 and var count)
-            await error.WriteLineAsync($"{count:N0} files are not in the backup, and are read from their former stores").ConfigureAwait(false);
+            await error.WriteLineAsync($"{count:N0} files are not in the backup, and are read from their former stores")
+                .ConfigureAwait(false);
     }
 
     /// <returns>Why it is not in the audit log; null where it is. A store that can only be read must still be saved.</returns>
@@ -94,7 +97,8 @@ internal static class BackupVerbs
         Output.Of(given).Show(json, people =>
         {
             people.Line($"{what}: {backup.Folder}, with {events:N0} events up to {at:u}");
-            if (backup.Manifest.Files is { } copies) people.Line($"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost");
+            if (backup.Manifest.Files is { } copies)
+                people.Line($"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost");
             if (notAudited is not null) people.Line($"not in the audit log: {notAudited}");
             if (leftOut.Count > 0) people.Line($"left out, since they are not this engine's: {string.Join(", ", leftOut)}");
         });

@@ -32,7 +32,8 @@ internal static class CheckVerb
         return verb;
     }
 
-    public static JsonArray Listed(IEnumerable<Finding> findings) => Output.List(findings.Distinct().Select(f => new JsonObject { ["kind"] = f.Kind, ["text"] = f.Text }));
+    public static JsonArray Listed(IEnumerable<Finding> findings) =>
+        Output.List(findings.Distinct().Select(f => new JsonObject { ["kind"] = f.Kind, ["text"] = f.Text }));
 
     private static async Task<int> RunAsync(StoreView store, ParseResult given)
     {

@@ -20,7 +20,8 @@ internal static class FilesVerb
     {
         var verb = With(new("files", "Shows how many uploaded files each store has.") { FileOption.Settings }, ShowAsync);
         verb.Add(With(new("move", "Moves all files to one store while nodes run. Run it again to resume.") { s_to }, MoveAsync));
-        verb.Add(With(new("adopt", "Lets this cluster delete the files of the one that it was moved or copied from.") { s_yes }, AdoptAsync));
+        verb.Add(
+            With(new("adopt", "Lets this cluster delete the files of the one that it was moved or copied from.") { s_yes }, AdoptAsync));
         verb.Add(With(new("forget", "Gives up a store that is gone for good, with all its files.") { s_store, s_yes }, ForgetAsync));
         return verb;
     }
@@ -41,7 +42,8 @@ internal static class FilesVerb
 
     private static async Task<int> AdoptAsync(ParseResult given, FileContents contents, CancellationToken cancel)
     {
-        if (!given.GetValue(s_yes)) throw new RefusalException("this cluster would delete files that the other one may still need. Confirm with --yes.");
+        if (!given.GetValue(s_yes))
+            throw new RefusalException("this cluster would delete files that the other one may still need. Confirm with --yes.");
         await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
         return await ShowAsync(given, contents, cancel).ConfigureAwait(false);
     }
@@ -53,7 +55,8 @@ internal static class FilesVerb
             .Find(store => store.Store != DatabaseFileStore.Called && store.Store.Equals(name, StringComparison.OrdinalIgnoreCase))
             ?? throw new RefusalException($"no store outside the database is called '{name}' and has files. See: actorcluster files");
         if (!given.GetValue(s_yes))
-            throw new RefusalException($"{use.Files:N0} files would be lost for good, and nothing in {use.Store} is deleted. Confirm with --yes.");
+            throw new RefusalException(
+                $"{use.Files:N0} files would be lost for good, and nothing in {use.Store} is deleted. Confirm with --yes.");
         await contents.Sweeper.ForgetStoreAsync(use.Store).ConfigureAwait(false);
         return await ShowAsync(given, contents, cancel).ConfigureAwait(false);
     }
@@ -73,12 +76,14 @@ internal static class FilesVerb
         var move = new FileMove(contents, target);
         var moving = move.RunAsync(cancel);
         while (await Task.WhenAny(moving, Task.Delay(s_progressEvery, cancel)).ConfigureAwait(false) != moving)
-            await given.InvocationConfiguration.Error.WriteLineAsync($"{move.Files:N0} of {total:N0} files, {ByteSize.Describe(move.Bytes)}").ConfigureAwait(false);
+            await given.InvocationConfiguration.Error.WriteLineAsync(
+                $"{move.Files:N0} of {total:N0} files, {ByteSize.Describe(move.Bytes)}").ConfigureAwait(false);
         await moving.ConfigureAwait(false);
         Output.Of(given).Show(new JsonObject { ["moved"] = move.Files, ["bytes"] = move.Bytes, ["unread"] = move.Lost }, people =>
         {
             people.Line($"moved to {target.Name}: {move.Files:N0} files, {ByteSize.Describe(move.Bytes)}");
-            if (move.Lost > 0) people.Line($"{move.Lost:N0} files could not be read. Run it again; actorcluster check lists those that are lost.");
+            if (move.Lost > 0)
+                people.Line($"{move.Lost:N0} files could not be read. Run it again; actorcluster check lists those that are lost.");
         });
         return move.Lost == 0 ? 0 : 1;
     }
@@ -103,7 +108,8 @@ internal static class FilesVerb
         verb.SetAction(async (given, cancel) =>
         {
             var store = StoreOption.AddressOf(given);
-            if (!await StoreOption.ReadAsync(store, view => Task.FromResult(view.Tables.Contains(FileTables.ObjectsName))).ConfigureAwait(false))
+            if (!await StoreOption.ReadAsync(
+                store, view => Task.FromResult(view.Tables.Contains(FileTables.ObjectsName))).ConfigureAwait(false))
                 throw new RefusalException("no node of this version has used the database yet. Update the nodes first.");
             using var contents = FileOption.Open(given, store);
             try

@@ -41,7 +41,8 @@ internal static class MirrorVerb
     private static void Run(ParseResult given)
     {
         var plan = MirrorPlan.Parse(
-            given.GetRequiredValue(s_servers), given.GetRequiredValue(s_witness), given.GetRequiredValue(s_address), given.GetValue(s_site));
+            given.GetRequiredValue(s_servers), given.GetRequiredValue(s_witness), given.GetRequiredValue(s_address),
+            given.GetValue(s_site));
         var secret = given.GetValue(s_secret) is { } file ? SecretFiles.Read("--secret-file", file) : MirrorFiles.NewSecret();
         var folder = given.GetRequiredValue(s_folder);
         try

@@ -37,7 +37,8 @@ internal sealed record Backup(string Folder, Manifest Manifest)
             var rows = await method.CopyAsync(source, copy, cancel).ConfigureAwait(false);
             if (files is not null) await copies.CopyAsync(files, cancel).ConfigureAwait(false);
             var format = rows.GetValueOrDefault(FileTables.ObjectsName) > 0 ? Manifest.WithFileStores : Manifest.First;
-            var backup = new Backup(begun, new Manifest(format, id, store.Schema, now, Manifest.HashOf(copy), rows, origin, server, copies.Summary));
+            var backup = new Backup(
+                begun, new Manifest(format, id, store.Schema, now, Manifest.HashOf(copy), rows, origin, server, copies.Summary));
             await backup.VerifyAsync(cancel).ConfigureAwait(false);
             backup.Manifest.Write(begun);
             return backup with { Folder = BackupShelf.Finish(begun) };

@@ -17,7 +17,9 @@ public sealed class BackupOptions
     /// <summary>The number of backups to keep, 1 to 10,000.</summary>
     public int Keep { get; set; } = 7;
 
-    /// <summary>Whether each backup has a copy of the files that are outside the database. Turn it off if their store has its own backup.</summary>
+    /// <summary>
+    /// Whether each backup has a copy of the files that are outside the database. Turn it off if their store has its own backup.
+    /// </summary>
     public bool Files { get; set; } = true;
 
     /// <summary>The first time that is due after a moment; null for none.</summary>

@@ -6,7 +6,9 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Uploads and downloads files for code in this process. Thread-safe. Calls throw <see cref="HostException"/> if a store fails.</summary>
+/// <summary>
+/// Uploads and downloads files for code in this process. Thread-safe. Calls throw <see cref="HostException"/> if a store fails.
+/// </summary>
 internal sealed class FileCalls(IRoomFiles files)
 {
     public long BytesMax => files.BytesMax;
@@ -50,7 +52,8 @@ internal sealed class FileCalls(IRoomFiles files)
         }
         catch (DownloadException cause)
         {
-            return await FindAsync(room, id).ConfigureAwait(false) is null ? null : throw new HostException(HostFailure.StoreUnavailable, cause.Message);
+            if (await FindAsync(room, id).ConfigureAwait(false) is null) return null;
+            throw new HostException(HostFailure.StoreUnavailable, cause.Message);
         }
     }
 

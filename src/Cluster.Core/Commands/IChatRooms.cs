@@ -241,7 +241,8 @@ public interface IChatRooms
     /// <param name="cancel">Ends the upload.</param>
     /// <exception cref="ChatRoomException">There was no answer, the user is not a member, or the room is closed.</exception>
     /// <exception cref="ArgumentException">A name is invalid, or the length is 0, too large or not that of the content.</exception>
-    Task<MessageFile> UploadFromAsync(string room, string user, string name, Stream content, long length, CancellationToken cancel = default) =>
+    Task<MessageFile> UploadFromAsync(
+        string room, string user, string name, Stream content, long length, CancellationToken cancel = default) =>
         throw Unsupported();
 
     /// <summary>Opens the content of a file, which the caller disposes; null if no message of the room has a file with that id.</summary>
@@ -249,7 +250,9 @@ public interface IChatRooms
     /// <param name="fileId">The file's id.</param>
     /// <param name="offset">The first byte, from 0 to the file's length.</param>
     /// <param name="cancel">Ends the wait for the stream.</param>
-    /// <remarks>The stream cannot seek. It throws an <see cref="IOException"/> if the store fails or the file is deleted meanwhile.</remarks>
+    /// <remarks>
+    /// The stream cannot seek. It throws an <see cref="IOException"/> if the store fails or the file is deleted meanwhile.
+    /// </remarks>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<Stream?> OpenFileAsync(string room, string fileId, long offset = 0, CancellationToken cancel = default) => throw Unsupported();
 

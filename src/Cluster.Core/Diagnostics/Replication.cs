@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorCluster.Common;
 using ActorCluster.Diagnosis;
 using ActorCluster.Storage;
 using Npgsql;
@@ -22,7 +23,8 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
     /// <summary>Logical subscribers and base backups are left out, since they cannot take over.</summary>
     private const string Query =
         """
-        SELECT coalesce(host(inet_server_addr()), ''), r.pid IS NOT NULL, r.state IS NOT NULL, r.application_name, coalesce(host(r.client_addr), ''),
+        SELECT coalesce(host(inet_server_addr()), ''), r.pid IS NOT NULL, r.state IS NOT NULL,
+            r.application_name, coalesce(host(r.client_addr), ''),
             r.sync_state IN ('sync', 'quorum') AND r.state = 'streaming' AND current_setting('synchronous_commit') NOT IN ('off', 'local'),
             CAST(coalesce(greatest(pg_current_wal_lsn() - r.flush_lsn, 0), 0) AS BIGINT),
             CAST(coalesce(extract(epoch FROM r.flush_lag), 0) AS DOUBLE PRECISION)
@@ -32,7 +34,9 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
         ORDER BY r.application_name
         """;
 
-    /// <summary>The servers whose disks have a commit when it is acknowledged: 1, or 2 for two and more. Null if that is not known.</summary>
+    /// <summary>
+    /// The servers whose disks have a commit when it is acknowledged: 1, or 2 for two and more. Null if that is not known.
+    /// </summary>
     public int? Copies => Standbys is null ? null : Standbys.Any(standby => standby.IsSynchronous) ? 2 : 1;
 
     /// <summary>A database that stands alone is not reported: nobody expects a second copy of it.</summary>
@@ -44,7 +48,9 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
         _ =>
         [
             new Finding(Finding.OneCopy, IsFault: false, "Commits have only one copy, so they are lost with the primary's disk. "
-                + (Standbys.Count == 0 ? "No standby is connected: repair the other server." : "The standby is behind, or not synchronous.")),
+                + (Standbys.Count == 0
+                    ? "No standby is connected: repair the other server."
+                    : "The standby is behind, or not synchronous.")),
         ],
     };
 
@@ -58,8 +64,9 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
                 : null),
             Query).ConfigureAwait(false);
         if (rows.Count == 0) return null;
-        var hosts = new NpgsqlConnectionStringBuilder(store.ConnectionString).Host!.Split(',', StringSplitOptions.RemoveEmptyEntries).Length;
-        return new Replication(rows[0].Primary, hosts, rows.Exists(row => row.IsHidden) ? null : [.. rows.Select(row => row.Standby).OfType<Standby>()]);
+        var hosts = CommaList.Split(new NpgsqlConnectionStringBuilder(store.ConnectionString).Host!).Length;
+        return new Replication(
+            rows[0].Primary, hosts, rows.Exists(row => row.IsHidden) ? null : [.. rows.Select(row => row.Standby).OfType<Standby>()]);
     }
 
     /// <summary>A row for each server, for the control centre and the tool.</summary>

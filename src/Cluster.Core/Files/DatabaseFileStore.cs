@@ -59,7 +59,8 @@ internal sealed class DatabaseFileStore(FileTables tables) : IFileStore
     }
 
     private async Task<byte[]?> ReadAsync(string key, int part) => (await tables.ReadAsync(
-        $"SELECT data FROM {tables.Pieces} WHERE file = @id AND part = @part", row => row.GetFieldValue<byte[]>(0), ("id", key), ("part", part))
+        $"SELECT data FROM {tables.Pieces} WHERE file = @id AND part = @part",
+        row => row.GetFieldValue<byte[]>(0), ("id", key), ("part", part))
         .ConfigureAwait(false)).FirstOrDefault();
 
     private sealed class PieceStream(DatabaseFileStore store, string key, int part, ReadOnlyMemory<byte> rest) : ForwardStream

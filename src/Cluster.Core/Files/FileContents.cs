@@ -42,7 +42,9 @@ internal sealed class FileContents : IDisposable
             ? WriteObjectAsync(file, content, length, other, cancel)
             : Stores.Database.WriteAsync(file, content, length, cancel);
 
-    /// <summary>Stores a file's content once more. Readers change to that copy when it is whole. One process at a time may call it.</summary>
+    /// <summary>
+    /// Stores a file's content once more. Readers change to that copy when it is whole. One process at a time may call it.
+    /// </summary>
     public async Task ReplaceAsync(string file, Stream content, long length, IFileStore target, CancellationToken cancel)
     {
         if (target is GuardedFileStore other)
@@ -52,7 +54,8 @@ internal sealed class FileContents : IDisposable
         }
 
         // The pending row keeps the sweeper from the new pieces. Those of a former stay or attempt go first.
-        var unpend = new StoreStatement($"DELETE FROM {Tables.Objects} WHERE file = @file AND store = @store", ("file", file), ("store", target.Name));
+        var unpend = new StoreStatement(
+            $"DELETE FROM {Tables.Objects} WHERE file = @file AND store = @store", ("file", file), ("store", target.Name));
         await Tables.WriteAsync([unpend]).ConfigureAwait(false);
         await target.DeleteAsync(file, cancel).ConfigureAwait(false);
         var id = await BeginAsync(file, target).ConfigureAwait(false);
@@ -60,7 +63,9 @@ internal sealed class FileContents : IDisposable
         await Tables.WriteAsync([Retire(file, id), unpend]).ConfigureAwait(false);
     }
 
-    /// <summary>A part of a file's content; null if it is gone. The stream throws <see cref="DownloadException"/> if it is cut short.</summary>
+    /// <summary>
+    /// A part of a file's content; null if it is gone. The stream throws <see cref="DownloadException"/> if it is cut short.
+    /// </summary>
     public async Task<Stream?> OpenAsync(string file, long offset, long length, CancellationToken cancel)
     {
         var (key, store) = await LocateAsync(file).ConfigureAwait(false);
@@ -95,9 +100,11 @@ internal sealed class FileContents : IDisposable
         var complete = $"UPDATE {Tables.Objects} SET state = {ObjectState.Current}, at = {Tables.Store.Sql.NowMs} WHERE {IsAwaited}";
         await Tables.WriteAsync([Retire(file, id), new(complete, ("id", id))]).ConfigureAwait(false);
         var stored = await Tables.ReadAsync(
-            $"SELECT 1 FROM {Tables.Objects} WHERE id = @id AND state = {ObjectState.Current}", _ => true, ("id", id)).ConfigureAwait(false);
+            $"SELECT 1 FROM {Tables.Objects} WHERE id = @id AND state = {ObjectState.Current}",
+            _ => true, ("id", id)).ConfigureAwait(false);
         if (!await ExistsAsync(file).ConfigureAwait(false)) await Sweeper.SweepFileAsync(file).ConfigureAwait(false);
-        else if (stored is []) throw new HostException(HostFailure.StoreUnavailable, "The file was given up while it was being stored. Send it again.");
+        else if (stored is [])
+            throw new HostException(HostFailure.StoreUnavailable, "The file was given up while it was being stored. Send it again.");
     }
 
     /// <summary>The condition for the pending object <c>@id</c>, while the sweeper leaves it alone.</summary>
@@ -118,7 +125,8 @@ internal sealed class FileContents : IDisposable
             INSERT INTO {Tables.Objects}(id, file, store, state, owner, at)
             VALUES(@id, @file, @store, {ObjectState.Pending}, @owner, {Tables.Store.Sql.NowMs})
             """,
-            ("id", id), ("file", file), ("store", target.Name), ("owner", await Owners.ClaimAsync().ConfigureAwait(false))).ConfigureAwait(false);
+            ("id", id), ("file", file), ("store", target.Name),
+            ("owner", await Owners.ClaimAsync().ConfigureAwait(false))).ConfigureAwait(false);
         return id;
     }
 }

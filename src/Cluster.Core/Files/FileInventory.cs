@@ -43,10 +43,12 @@ internal sealed class FileInventory(FileContents contents)
                 FROM {WholeFiles}
                 UNION ALL
                 SELECT o.store, NULL, NULL FROM {_tables.Objects} o
-                WHERE {isOwn} AND (o.state <> {ObjectState.Current} OR NOT EXISTS (SELECT 1 FROM {_tables.Files} f WHERE f.id = o.file))) objects
+                WHERE {isOwn}
+                    AND (o.state <> {ObjectState.Current} OR NOT EXISTS (SELECT 1 FROM {_tables.Files} f WHERE f.id = o.file))) objects
             GROUP BY 1 ORDER BY 1
             """,
-            row => new StoreUse(row.GetString(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3), row.GetInt64(4)), values).ConfigureAwait(false);
+            row => new StoreUse(row.GetString(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3), row.GetInt64(4)),
+            values).ConfigureAwait(false);
     }
 
     public IAsyncEnumerable<StoredFile> OutsideDatabaseAsync() => WhereAsync("o.id IS NOT NULL", []);
@@ -68,7 +70,8 @@ internal sealed class FileInventory(FileContents contents)
         {
             try
             {
-                if (unusable.Contains(file.Store) || await IsWholeAsync(file, cancel).ConfigureAwait(false) || ++lost > Finding.ToldMax) continue;
+                if (unusable.Contains(file.Store) || await IsWholeAsync(file, cancel).ConfigureAwait(false) || ++lost > Finding.ToldMax)
+                    continue;
                 found.Add(new(Finding.Files, IsFault: true, $"The file store '{file.Store}' has lost the content of the file {file.Id}."));
             }
             catch (HostException cause)
@@ -79,7 +82,8 @@ internal sealed class FileInventory(FileContents contents)
         }
 
         if (lost > Finding.ToldMax) found.Add(new(Finding.Files, IsFault: true, $"In all, {lost} files have lost their content."));
-        if (BorrowedWarning(await UseAsync().ConfigureAwait(false)) is { } borrowed) found.Add(new(Finding.Files, IsFault: false, borrowed));
+        if (BorrowedWarning(await UseAsync().ConfigureAwait(false)) is { } borrowed)
+            found.Add(new(Finding.Files, IsFault: false, borrowed));
         return found;
     }
 

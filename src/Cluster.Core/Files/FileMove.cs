@@ -3,7 +3,9 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Files;
 
-/// <summary>Moves all files to one store while nodes run. Each file moves by itself, so a second run goes on where the first has stopped.</summary>
+/// <summary>
+/// Moves all files to one store while nodes run. Each file moves by itself, so a second run goes on where the first has stopped.
+/// </summary>
 /// <remarks>It deletes no former copy: only nodes know whether that is theirs to delete.</remarks>
 internal sealed class FileMove(FileContents contents, IFileStore target)
 {
@@ -46,7 +48,8 @@ internal sealed class FileMove(FileContents contents, IFileStore target)
         }
 
         var db = await store.OpenAsync(SessionKind.Bulk).ConfigureAwait(false);
-        var isOurs = await db.AskAsync("SELECT pg_try_advisory_lock(hashtext(@name))", ("name", $"{store.Schema} files")).ConfigureAwait(false);
+        var isOurs = await db.AskAsync("SELECT pg_try_advisory_lock(hashtext(@name))", ("name", $"{store.Schema} files"))
+            .ConfigureAwait(false);
         if (isOurs is true) return db;
         await db.DisposeAsync().ConfigureAwait(false);
         throw taken;

@@ -5,7 +5,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Files;
 
-/// <summary>Which cluster has written an object, and may delete it. A copy of the database names the same objects, but must leave them alone.</summary>
+/// <summary>
+/// Which cluster has written an object, and may delete it. A copy of the database names the same objects, but must leave them
+/// alone.
+/// </summary>
 /// <remarks>
 /// An owner is a database's identity, its <i>origin</i>, together with a fingerprint of <c>Cluster:Secret</c>, its <i>seal</i>. A dump
 /// has another origin. A disk snapshot has the same, but runs as a cluster of its own only with another secret.
@@ -47,7 +50,8 @@ internal sealed class FileOwners(FileTables tables)
                 """,
                 [.. values, ("id", id), ("seal", self.Seals[0])]),
         ]).ConfigureAwait(false);
-        var own = await tables.ReadAsync($"SELECT min(id) FROM {tables.Owners} WHERE {isOwn}", row => row.GetString(0), values).ConfigureAwait(false);
+        var own = await tables.ReadAsync($"SELECT min(id) FROM {tables.Owners} WHERE {isOwn}", row => row.GetString(0), values)
+            .ConfigureAwait(false);
         return self.Claimed = own[0];
     }
 
@@ -55,7 +59,8 @@ internal sealed class FileOwners(FileTables tables)
     public async Task AdoptAllAsync()
     {
         var self = await SelfAsync().ConfigureAwait(false);
-        await tables.WriteAsync($"UPDATE {tables.Owners} SET origin = @origin, seal = @seal", ("origin", self.Origin), ("seal", self.Seals[0]))
+        await tables.WriteAsync(
+            $"UPDATE {tables.Owners} SET origin = @origin, seal = @seal", ("origin", self.Origin), ("seal", self.Seals[0]))
             .ConfigureAwait(false);
     }
 

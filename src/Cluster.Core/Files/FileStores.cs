@@ -48,7 +48,8 @@ internal sealed class FileStores(FileTables tables) : IDisposable
     public void Dispose() => (_s3 as IDisposable)?.Dispose();
 
     private string Advice =>
-        $"there is {string.Join(", ", _others.Keys.Prepend(Database.Name))}. Cluster:Files:Folder adds folder, and Cluster:Files:S3 adds s3.";
+        $"there is {string.Join(", ", _others.Keys.Prepend(Database.Name))}. "
+        + "Cluster:Files:Folder adds folder, and Cluster:Files:S3 adds s3.";
 
     private IFileStore? Find(string name) =>
         name.Equals(Database.Name, StringComparison.OrdinalIgnoreCase) ? Database : _others.GetValueOrDefault(name);

@@ -3,7 +3,9 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Files;
 
-/// <summary>Deletes contents that no file needs. Removing a file's row is thus what queues their deletion. Several nodes may run it.</summary>
+/// <summary>
+/// Deletes contents that no file needs. Removing a file's row is thus what queues their deletion. Several nodes may run it.
+/// </summary>
 internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwners owners)
 {
     /// <summary>After a move, downloads that have begun get so long to finish.</summary>
@@ -49,7 +51,8 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
 
     /// <summary>Gives up a store that is gone for good. Its files stay lost, and deletions no longer wait for it.</summary>
     public Task ForgetStoreAsync(string store) => tables.WriteAsync(
-        [.. ((string[])[tables.Objects, tables.Markers]).Select(table => new StoreStatement($"DELETE FROM {table} WHERE store = @store", ("store", store)))]);
+        [.. ((string[])[tables.Objects, tables.Markers]).Select(
+            table => new StoreStatement($"DELETE FROM {table} WHERE store = @store", ("store", store)))]);
 
     /// <summary>The rows of another cluster's objects stay, so that they are deleted if this one adopts them.</summary>
     private async Task DeleteObjectsAsync(string where, (string, object)[] values, CancellationToken stop)

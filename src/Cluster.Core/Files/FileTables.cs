@@ -45,11 +45,15 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
         // message: the sequence number of the message that has it; 0 for none, -1 while it is not whole.
         $"""
         CREATE TABLE IF NOT EXISTS {store.Table(FilesName)}(
-            id TEXT PRIMARY KEY, room TEXT NOT NULL, user_name TEXT NOT NULL, name TEXT NOT NULL, type TEXT NOT NULL, bytes BIGINT NOT NULL, at BIGINT NOT NULL, message BIGINT NOT NULL)
+            id TEXT PRIMARY KEY, room TEXT NOT NULL, user_name TEXT NOT NULL, name TEXT NOT NULL, type TEXT NOT NULL,
+            bytes BIGINT NOT NULL, at BIGINT NOT NULL, message BIGINT NOT NULL)
         """,
         $"CREATE INDEX IF NOT EXISTS {FilesName}_message ON {store.Table(FilesName)}(room, message)",
         $"CREATE INDEX IF NOT EXISTS {FilesName}_waiting ON {store.Table(FilesName)}(user_name) WHERE message <= 0",
-        $"CREATE TABLE IF NOT EXISTS {store.Table("ac_file_part")}(file TEXT NOT NULL, part INTEGER NOT NULL, data {store.Sql.BlobType} NOT NULL, PRIMARY KEY(file, part))",
+        $"""
+        CREATE TABLE IF NOT EXISTS {store.Table("ac_file_part")}(
+            file TEXT NOT NULL, part INTEGER NOT NULL, data {store.Sql.BlobType} NOT NULL, PRIMARY KEY(file, part))
+        """,
     ];
 
     /// <summary>The second migration.</summary>

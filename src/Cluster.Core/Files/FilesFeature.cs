@@ -6,7 +6,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorCluster.Files;
 
 /// <summary>Gives a node its file stores, and watches them. A store that fails is a warning: the chat goes on without files.</summary>
-internal sealed class FilesFeature(NodeState node, FileContents contents, FileStoreOptions options, IReadOnlyList<string> secrets) : NodeFeature
+internal sealed class FilesFeature(
+    NodeState node, FileContents contents, FileStoreOptions options, IReadOnlyList<string> secrets) : NodeFeature
 {
     private const int LooksPerCount = 120;
 
@@ -40,7 +41,8 @@ internal sealed class FilesFeature(NodeState node, FileContents contents, FileSt
                 var probes = Task.WhenAll(contents.Stores.Others.Select(store => store.ProbeAsync()));
                 await probes.WaitAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // Each keeps its warning.
                 if (look % LooksPerCount == 0 || _borrowed is not null)
-                    _borrowed = FileInventory.BorrowedWarning(await new FileInventory(contents).UseAsync().WaitAsync(stop).ConfigureAwait(false));
+                    _borrowed = FileInventory.BorrowedWarning(
+                        await new FileInventory(contents).UseAsync().WaitAsync(stop).ConfigureAwait(false));
             }
             catch (HostException)
             {

@@ -3,7 +3,9 @@ using System.Buffers;
 namespace ActorCluster.Files;
 
 /// <summary>Keeps each object as a file in a shared folder, below the first two characters of its key.</summary>
-/// <remarks>It needs no temporary names, since nobody knows a key before its write has completed. Each call runs on the thread pool.</remarks>
+/// <remarks>
+/// It needs no temporary names, since nobody knows a key before its write has completed. Each call runs on the thread pool.
+/// </remarks>
 internal sealed class FolderFileStore(string folder) : IFileStore
 {
     public const string Called = "folder";
@@ -25,7 +27,8 @@ internal sealed class FolderFileStore(string folder) : IFileStore
             {
                 var piece = buffer.AsMemory(0, (int)Math.Min(buffer.Length, length - written));
                 await content.ReadExactlyAsync(piece, cancel).ConfigureAwait(false);
-                await RandomAccess.WriteAsync(file, piece, written, cancel).AsTask().WaitAsync(s_writesWithin, cancel).ConfigureAwait(false);
+                await RandomAccess.WriteAsync(file, piece, written, cancel).AsTask().WaitAsync(s_writesWithin, cancel)
+                    .ConfigureAwait(false);
                 written += piece.Length;
             }
 

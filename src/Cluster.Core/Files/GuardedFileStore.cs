@@ -3,7 +3,10 @@ using ActorCluster.Entities;
 
 namespace ActorCluster.Files;
 
-/// <summary>Changes a store only while it has its <see cref="StoreMarker"/>, and turns its failures into <see cref="HostException"/>. Thread-safe.</summary>
+/// <summary>
+/// Changes a store only while it has its <see cref="StoreMarker"/>, and turns its failures into <see cref="HostException"/>.
+/// Thread-safe.
+/// </summary>
 internal sealed class GuardedFileStore(IFileStore store, FileTables tables) : IFileStore
 {
     private static readonly TimeSpan s_answersWithin = TimeSpan.FromSeconds(15);
@@ -39,7 +42,9 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables) : IF
         }
     }
 
-    /// <summary>For a restore: checks now that the store takes writes. Returns what declares it the right one, once the database exists.</summary>
+    /// <summary>
+    /// For a restore: checks now that the store takes writes. Returns what declares it the right one, once the database exists.
+    /// </summary>
     public async Task<Func<Task>> BeginMarkingAsync()
     {
         var key = "";
@@ -59,7 +64,8 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables) : IF
         if (_probeFault is not null) await ProbeAsync().ConfigureAwait(false);
         Stream? content = null;
         await GuardAsync(
-            async () => content = await store.OpenAsync(Checked(key), offset, length, cancel).WaitAsync(s_answersWithin, cancel).ConfigureAwait(false),
+            async () => content = await store.OpenAsync(Checked(key), offset, length, cancel).WaitAsync(s_answersWithin, cancel)
+                .ConfigureAwait(false),
             cancel).ConfigureAwait(false);
         if (content is null) await ProbeAsync().ConfigureAwait(false);
         return content;
@@ -68,7 +74,8 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables) : IF
     public async Task DeleteAsync(string key, CancellationToken cancel)
     {
         await ProbeAsync().ConfigureAwait(false);
-        await GuardAsync(() => store.DeleteAsync(Checked(key), cancel).WaitAsync(4 * s_answersWithin, cancel), cancel).ConfigureAwait(false);
+        await GuardAsync(() => store.DeleteAsync(Checked(key), cancel).WaitAsync(4 * s_answersWithin, cancel), cancel)
+            .ConfigureAwait(false);
     }
 
     /// <summary>Keys come from the database, and whoever can write there must not reach other paths by them.</summary>
@@ -91,7 +98,8 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables) : IF
     }
 
     private string Describe(Exception cause) =>
-        $"The file store '{Name}' cannot be used: {(cause is TimeoutException or OperationCanceledException ? "It does not answer." : cause.Message)}";
+        $"The file store '{Name}' cannot be used: "
+        + (cause is TimeoutException or OperationCanceledException ? "It does not answer." : cause.Message);
 
     private sealed record Fault(string Text, long At);
 }

@@ -8,7 +8,9 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables)
 {
     private string IsUnused => $"NOT EXISTS (SELECT 1 FROM {tables.Objects} WHERE store = @store)";
 
-    /// <param name="mayMark">Whether it may adopt a store that has no objects yet. The tool may not, since nodes must be able to read it.</param>
+    /// <param name="mayMark">
+    /// Whether it may adopt a store that has no objects yet. The tool may not, since nodes must be able to read it.
+    /// </param>
     /// <exception cref="IOException">The store lacks it.</exception>
     public async Task ExpectAsync(bool mayMark)
     {

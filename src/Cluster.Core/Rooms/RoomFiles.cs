@@ -7,7 +7,9 @@ using ActorCluster.Storage;
 namespace ActorCluster.Rooms;
 
 /// <summary>Which files there are, and which messages have them. Thread-safe.</summary>
-/// <remarks>Only what changes with a message is written in that message's commit. Calls throw <see cref="HostException"/> if they fail.</remarks>
+/// <remarks>
+/// Only what changes with a message is written in that message's commit. Calls throw <see cref="HostException"/> if they fail.
+/// </remarks>
 internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) : IRoomFiles, IDisposable
 {
     /// <summary>Most files of one user that no message names.</summary>
@@ -43,12 +45,16 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     public async Task<bool> BeginAsync(RoomFile file, string room, string user)
     {
         var waiting = await Tables.ReadAsync(
-            $"SELECT count(*) FROM {_files} WHERE user_name = @user AND message <= 0", row => row.GetInt64(0), ("user", user)).ConfigureAwait(false);
+            $"SELECT count(*) FROM {_files} WHERE user_name = @user AND message <= 0",
+            row => row.GetInt64(0), ("user", user)).ConfigureAwait(false);
         if (waiting[0] >= WaitingMax) return false;
         await Tables.WriteAsync(
-            $"INSERT INTO {_files}(id, room, user_name, name, type, bytes, at, message) VALUES(@id, @room, @user, @name, @type, @bytes, @at, -1)",
-            ("id", file.Id), ("room", RoomJournal.IdOf(room)), ("user", user), ("name", file.Name), ("type", file.Type), ("bytes", file.Bytes),
-            ("at", UnixMs(TimeSpan.Zero))).ConfigureAwait(false);
+            $"""
+            INSERT INTO {_files}(id, room, user_name, name, type, bytes, at, message)
+            VALUES(@id, @room, @user, @name, @type, @bytes, @at, -1)
+            """,
+            ("id", file.Id), ("room", RoomJournal.IdOf(room)), ("user", user), ("name", file.Name), ("type", file.Type),
+            ("bytes", file.Bytes), ("at", UnixMs(TimeSpan.Zero))).ConfigureAwait(false);
         return true;
     }
 

@@ -22,7 +22,8 @@ internal sealed class UserExport(string user, RoomJournal journal)
         var zip = new ZipArchive(target, ZipArchiveMode.Create, leaveOpen: true);
         await AddAsync(zip, "profile.json", WriteProfileAsync).ConfigureAwait(false);
         await AddAsync(zip, "messages.json", json => WriteMessagesAsync(json, cancel)).ConfigureAwait(false);
-        await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false)) await AddAsync(zip, file, cancel).ConfigureAwait(false);
+        await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false))
+            await AddAsync(zip, file, cancel).ConfigureAwait(false);
         await zip.DisposeAsync().ConfigureAwait(false);
     }
 
@@ -36,7 +37,8 @@ internal sealed class UserExport(string user, RoomJournal journal)
     private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
         await using var content = await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false);
-        await using var entry = zip.CreateEntry(ExportJson.PathOf(file) + (content is null ? ".lost" : ""), CompressionLevel.NoCompression).Open();
+        await using var entry = zip.CreateEntry(
+            ExportJson.PathOf(file) + (content is null ? ".lost" : ""), CompressionLevel.NoCompression).Open();
         try
         {
             await (content ?? Stream.Null).CopyToAsync(entry, cancel).ConfigureAwait(false);

@@ -3,7 +3,9 @@
 import { FIGURES } from './centre-usage.js';
 import { locale, t } from './language.js';
 
-const MARKS = { up: '✓', Done: '✓', warning: '!', fault: '✗', out: '✗', 'not heard': '✗', Failed: '✗', mirrored: '✓', 'one copy': '✗' };
+const MARKS = {
+  up: '✓', Done: '✓', warning: '!', fault: '✗', out: '✗', 'not heard': '✗', Failed: '✗', mirrored: '✓', 'one copy': '✗',
+};
 const TIMES = ['at', 'since', 'drains'];
 const SHARES = ['progress', 'mediaLoad'];
 const LONG_FROM = 24;

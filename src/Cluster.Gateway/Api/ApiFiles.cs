@@ -33,6 +33,7 @@ internal static class ApiFiles
 
     private static void Expect(FileRefusal? refusal)
     {
-        if (refusal is not null) throw refusal.Retry ? ApiProblem.Later(refusal.Code, refusal.Message) : new ApiProblem(refusal.Code, refusal.Message);
+        if (refusal is not null)
+            throw refusal.Retry ? ApiProblem.Later(refusal.Code, refusal.Message) : new ApiProblem(refusal.Code, refusal.Message);
     }
 }

@@ -25,7 +25,8 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableA
     /// <summary>A file that the user may get; null if there is none, or the user may not. Nobody is told which.</summary>
     /// <exception cref="HostException">The database is unavailable.</exception>
     public async Task<RoomFile?> FindAsync(RoomAccess access, string room, string id) =>
-        access.IsMember && RoomFile.IsId(id) && await files.FindAsync(room, id).ConfigureAwait(false) is var (file, message) && access.Covers(message)
+        access.IsMember && RoomFile.IsId(id) && await files.FindAsync(room, id).ConfigureAwait(false) is var (file, message)
+            && access.Covers(message)
             ? file
             : null;
 

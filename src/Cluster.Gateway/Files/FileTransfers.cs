@@ -8,10 +8,13 @@ using Microsoft.Net.Http.Headers;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Carries files over HTTP for callers that have checked the user's permission. Each call returns why it has not, or null.</summary>
+/// <summary>
+/// Carries files over HTTP for callers that have checked the user's permission. Each call returns why it has not, or null.
+/// </summary>
 internal sealed class FileTransfers(IRoomFiles files) : IDisposable
 {
-    public static readonly FileRefusal NoSuchFile = new(404, nameof(RoomRefusal.NoSuchFile), "There is no such file, or it is not for you.");
+    public static readonly FileRefusal NoSuchFile = new(
+        404, nameof(RoomRefusal.NoSuchFile), "There is no such file, or it is not for you.");
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly Places _uploads = new(GatewayLimits.UploadsPerUser, GatewayLimits.Uploads);
@@ -25,7 +28,8 @@ internal sealed class FileTransfers(IRoomFiles files) : IDisposable
     public void Dispose() => _stopping.Dispose();
 
     /// <summary>Stores the request's body, and answers with the file.</summary>
-    public Task<FileRefusal?> TakeAsync(HttpContext context, FileUpload upload) => InPlaceAsync(context, _uploads, upload.User, async limit =>
+    public Task<FileRefusal?> TakeAsync(HttpContext context, FileUpload upload) =>
+        InPlaceAsync(context, _uploads, upload.User, async limit =>
     {
         var named = context.Request.ContentLength;
         if (named > upload.Bytes) return TooLarge(upload);
@@ -51,7 +55,8 @@ internal sealed class FileTransfers(IRoomFiles files) : IDisposable
     });
 
     /// <summary>Answers with the file, or with the range that the request names.</summary>
-    public Task<FileRefusal?> GiveAsync(HttpContext context, string user, RoomFile file) => InPlaceAsync(context, _downloads, user, async limit =>
+    public Task<FileRefusal?> GiveAsync(HttpContext context, string user, RoomFile file) =>
+        InPlaceAsync(context, _downloads, user, async limit =>
     {
         var response = context.Response;
         var tag = $"\"{file.Id}\"";

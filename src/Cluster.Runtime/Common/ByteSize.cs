@@ -14,7 +14,9 @@ internal static partial class ByteSize
         if (Size().Match(text.Trim()) is not { Success: true } match) return null;
         var number = TypedValues.Ungrouped(match.Groups[1].Value.Trim()).Replace(',', '.');
         if (!double.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var amount)) return null;
-        var power = match.Groups[2].Success ? Prefixes.IndexOf(char.ToUpperInvariant(match.Groups[2].Value[0]), StringComparison.Ordinal) + 1 : 0;
+        var power = match.Groups[2].Success
+            ? Prefixes.IndexOf(char.ToUpperInvariant(match.Groups[2].Value[0]), StringComparison.Ordinal) + 1
+            : 0;
         return amount * Math.Pow(1_024, power) is < long.MaxValue / 2 and var bytes ? (long)bytes : null;
     }
 

@@ -4,7 +4,9 @@ using Npgsql;
 
 namespace ActorCluster.Storage;
 
-/// <summary>Runs each <see cref="StoreStatement.IsLookup"/> prepared, since planning it takes longer than running it. Thread-safe.</summary>
+/// <summary>
+/// Runs each <see cref="StoreStatement.IsLookup"/> prepared, since planning it takes longer than running it. Thread-safe.
+/// </summary>
 internal sealed class PostgresLookups
 {
     /// <summary>The plan serves all values, so it must not read all of a room's rows into a bitmap. Both end with the lookup.</summary>

@@ -16,7 +16,8 @@ public sealed class MirrorVerbTests : IDisposable
         var secret = Path.Combine(_folder.FullName, "secret");
         await File.WriteAllTextAsync(secret, "the former secret\r\n");
 
-        var (code, said) = await MirrorAsync("Berlin=10.0.0.1, 10.0.0.2", "10.0.0.3", "10.0.0.9/24", "--site", "https://Büro.example/", "--secret-file", secret);
+        var (code, said) = await MirrorAsync(
+            "Berlin=10.0.0.1, 10.0.0.2", "10.0.0.3", "10.0.0.9/24", "--site", "https://Büro.example/", "--secret-file", secret);
 
         Assert.True(code == 0, said);
         Assert.Equal("the former secret", Read("server2/secret"));

@@ -62,7 +62,8 @@ internal sealed class FileSite : IAsyncDisposable
         return this;
     }
 
-    public Task MarkedAsync() => TestCluster.UntilAsync("the node has marked its store", () => CountAsync(FileTables.MarkersName), count => count > 0);
+    public Task MarkedAsync() =>
+        TestCluster.UntilAsync("the node has marked its store", () => CountAsync(FileTables.MarkersName), count => count > 0);
 
     public async Task RestartAsync()
     {
@@ -73,14 +74,15 @@ internal sealed class FileSite : IAsyncDisposable
     /// <summary>Sends a message with the file that <see cref="Content"/> gives for that length.</summary>
     public async Task<(string Id, long Seq)> SendAsync(int bytes)
     {
-        var file = await Rooms.UploadFromAsync("lobby", "ann", "plan.bin", new MemoryStream(Content(bytes)), bytes);
+        var file = await Rooms.UploadFromAsync("lobby", "ann", "会議 plan+é.pdf", new MemoryStream(Content(bytes)), bytes);
         return (file.Id, (await Rooms.SendAsync("lobby", "ann", new("here") { Files = [file] })).Seq);
     }
 
     public async Task ExpectAsync(string id, int bytes)
     {
         var content = await Rooms.DownloadAsync("lobby", id);
-        Assert.True(content is not null && content.AsSpan().SequenceEqual(Content(bytes)), $"The file of {bytes} bytes has {content?.Length}.");
+        Assert.True(
+            content is not null && content.AsSpan().SequenceEqual(Content(bytes)), $"The file of {bytes} bytes has {content?.Length}.");
     }
 
     public Task TidyAsync() => ((RoomFiles)Node.Get<IRoomFiles>()).TidyAsync();

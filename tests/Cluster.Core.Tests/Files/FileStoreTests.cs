@@ -38,7 +38,8 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         await site.ExpectAsync(large.Id, Large);
         await site.ExpectAsync(tiny.Id, 1);
         using var rest = new MemoryStream();
-        await using (var content = await site.Rooms.OpenFileAsync("lobby", large.Id, offset: Large - 70_000)) await content!.CopyToAsync(rest);
+        await using (var content = await site.Rooms.OpenFileAsync("lobby", large.Id, offset: Large - 70_000))
+            await content!.CopyToAsync(rest);
         Assert.Equal(FileSite.Content(Large)[^70_000..], rest.ToArray());
         Assert.Equal((2, 0), ((await ObjectsAsync()).Count, await site.CountAsync("ac_file_part")));
 
@@ -56,7 +57,8 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
     {
         var site = await NewSite().StartAsync();
 
-        await Assert.ThrowsAsync<ArgumentException>(() => site.Rooms.UploadFromAsync("lobby", "ann", "a", new MemoryStream(new byte[bytes]), Large));
+        await Assert.ThrowsAsync<ArgumentException>(
+            () => site.Rooms.UploadFromAsync("lobby", "ann", "a", new MemoryStream(new byte[bytes]), Large));
 
         Assert.Empty(await ObjectsAsync());
         await site.TidyLaterAsync();
@@ -73,7 +75,7 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         using var export = new MemoryStream();
         await data.ExportAsync("ann", export);
         using var exported = new MemoryStream();
-        await new ZipArchive(export).GetEntry($"files/{id}/plan.bin")!.Open().CopyToAsync(exported);
+        await new ZipArchive(export).GetEntry($"files/{id}/会議 plan+é.pdf")!.Open().CopyToAsync(exported);
         Assert.Equal(FileSite.Content(Small), exported.ToArray());
 
         await data.EraseAsync("ann").WaitAsync(TestCluster.Patience);
@@ -130,6 +132,7 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Equal(0, await site.CountAsync("ac_file_part"));
         foreach (var file in pieces.GroupBy(piece => (piece.Room, piece.Id)))
             Assert.Equal(file.SelectMany(piece => piece.Piece), await site.Rooms.DownloadAsync(file.Key.Room, file.Key.Id));
+        await site.ExpectAsync((await site.SendAsync(9)).Id, 9);
     }
 
     [Fact]
@@ -166,7 +169,8 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Null(await site.Rooms.DownloadAsync("lobby", lost.Id));
         Assert.Contains("1 that were lost", await site.RunAsync("backup", Path.Combine(site.Folder, "backups")), StringComparison.Ordinal);
         var (code, said) = await site.ToolAsync("check");
-        Assert.True(code == 1 && said.Contains(lost.Id, StringComparison.Ordinal) && !said.Contains(whole.Id, StringComparison.Ordinal), said);
+        Assert.True(
+            code == 1 && said.Contains(lost.Id, StringComparison.Ordinal) && !said.Contains(whole.Id, StringComparison.Ordinal), said);
         Assert.Equal((1, """{"moved":1,"bytes":6,"unread":1}""" + "\n"), await site.ToolAsync("files", "move", "--to", "database", "--json"));
     }
 

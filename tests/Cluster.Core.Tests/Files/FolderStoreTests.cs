@@ -57,7 +57,8 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.SendAsync(5);
         var other = Directory.CreateDirectory($"{Share}2");
 
-        var (code, said) = await ToolTests.RunAsync("files", "move", "--to", "folder", "--store", site.Database, "--files", $"Folder={other}");
+        var (code, said) = await ToolTests.RunAsync(
+            "files", "move", "--to", "folder", "--store", site.Database, "--files", $"Folder={other}");
 
         Assert.True(code == ExitCodes.Refused && said.Contains("not the one", StringComparison.Ordinal), said);
         Assert.Empty(other.GetFileSystemInfos());
@@ -72,7 +73,8 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
 
         var erasure = site.Node.Get<IUserData>().EraseAsync("ann");
         await TestCluster.UntilAsync(
-            "the node warns", () => site.Node.Status.Findings.Any(finding => finding.Text.Contains("files forget folder", StringComparison.Ordinal)));
+            "the node warns",
+            () => site.Node.Status.Findings.Any(finding => finding.Text.Contains("files forget folder", StringComparison.Ordinal)));
         Assert.False(erasure.IsCompleted);
         Assert.Contains("\"leftovers\":1", await site.RunAsync("files", "--json"), StringComparison.Ordinal);
 
@@ -139,7 +141,8 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     public async Task The_size_limit_is_a_setting_and_a_file_that_is_cut_short_is_an_error()
     {
         var site = await NewSite(change: options => options.MaxSize = "1,5 kb").StartAsync();
-        Assert.Contains("1.5 KB", (await Assert.ThrowsAsync<ArgumentException>(() => site.SendAsync(1_537))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "1.5 KB", (await Assert.ThrowsAsync<ArgumentException>(() => site.SendAsync(1_537))).Message, StringComparison.Ordinal);
         var file = await site.SendAsync(1_536);
 
         await File.WriteAllBytesAsync((await ObjectsAsync()).Single(), [1]);
@@ -162,7 +165,8 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     }
 
     protected override Task<List<string>> ObjectsAsync() =>
-        Task.FromResult(Directory.GetFiles(Share, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file).Length == 32).ToList());
+        Task.FromResult(
+            Directory.GetFiles(Share, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file).Length == 32).ToList());
 
     protected override Task RemoveAsync(string key) => Task.Run(() => File.Delete(key));
 }

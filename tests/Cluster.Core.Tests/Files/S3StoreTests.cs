@@ -8,7 +8,8 @@ namespace ActorCluster.Tests.Files;
 
 /// <summary>SeaweedFS beside PostgreSQL.</summary>
 [Trait(Needs.Name, Needs.Program)]
-public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper output) : FileStoreTests(output), IClassFixture<S3StoreTests.Servers>
+public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper output)
+    : FileStoreTests(output), IClassFixture<S3StoreTests.Servers>
 {
     private readonly string _prefix = $"our files/{Guid.NewGuid():N}";
 
@@ -40,7 +41,8 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
         var client = servers.S3.Client;
         var whole = await client.ListObjectsV2Async(new ListObjectsV2Request { BucketName = SeaweedServer.Bucket, Prefix = _prefix });
         var begun = await client.ListMultipartUploadsAsync(SeaweedServer.Bucket);
-        IEnumerable<string> keys = [.. whole.S3Objects?.Select(one => one.Key) ?? [], .. begun.MultipartUploads?.Select(one => one.Key) ?? []];
+        IEnumerable<string> keys =
+            [.. whole.S3Objects?.Select(one => one.Key) ?? [], .. begun.MultipartUploads?.Select(one => one.Key) ?? []];
         return [.. keys.Where(key => key.Contains(_prefix, StringComparison.Ordinal) && key.Split('/')[^1].Length == 32)];
     }
 

@@ -17,7 +17,8 @@ public sealed class SqliteRoomFilesTests : RoomFilesTests
 }
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PostgresRoomFilesTests(PostgresRoomFilesTests.Server server) : RoomFilesTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresRoomFilesTests.Server>
+public sealed class PostgresRoomFilesTests(PostgresRoomFilesTests.Server server)
+    : RoomFilesTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresRoomFilesTests.Server>
 {
     public sealed class Server : IDisposable
     {

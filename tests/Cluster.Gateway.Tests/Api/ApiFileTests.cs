@@ -32,7 +32,8 @@ public sealed class ApiFileTests(TokenApp app) : IAsyncLifetime
         var id = await SendFileAsync(http, "ranges", "Ranger");
         using var request = new HttpRequestMessage(HttpMethod.Get, $"rooms/ranges/files/{id}");
         if (range.Length > 0) request.Headers.TryAddWithoutValidation("Range", range);
-        if (ifRange.Length > 0) request.Headers.TryAddWithoutValidation("If-Range", $"\"{ifRange.Replace("ID", id, StringComparison.Ordinal)}\"");
+        if (ifRange.Length > 0)
+            request.Headers.TryAddWithoutValidation("If-Range", $"\"{ifRange.Replace("ID", id, StringComparison.Ordinal)}\"");
 
         using var answer = await http.SendAsync(request);
 
@@ -51,11 +52,13 @@ public sealed class ApiFileTests(TokenApp app) : IAsyncLifetime
 
         await app.Get<IChatRooms>().JoinAsync("filed", "Reader");
         using var answer = await other.GetAsync(path);
-        Assert.Equal(("attachment", "<b>é.html"), (answer.Content.Headers.ContentDisposition!.DispositionType, answer.Content.Headers.ContentDisposition.FileNameStar));
+        Assert.Equal(("attachment", "<b>é.html"),
+            (answer.Content.Headers.ContentDisposition!.DispositionType, answer.Content.Headers.ContentDisposition.FileNameStar));
         Assert.Contains("sandbox", answer.Headers.GetValues("Content-Security-Policy").Single(), StringComparison.Ordinal);
 
         await app.Get<IChatRooms>().JoinAsync("elsewhere", "Reader");
-        Assert.Equal(HttpStatusCode.NotFound, (await other.GetAsync(path.Replace("filed", "elsewhere", StringComparison.Ordinal))).StatusCode);
+        Assert.Equal(
+            HttpStatusCode.NotFound, (await other.GetAsync(path.Replace("filed", "elsewhere", StringComparison.Ordinal))).StatusCode);
         Assert.Equal(HttpStatusCode.NotFound, (await other.GetAsync("rooms/filed/files/..%5Csecret")).StatusCode);
         (await author.PostAsync("rooms/filed/actions", Json("""{"act":"ban","whom":"Reader"}"""))).EnsureSuccessStatusCode();
         Assert.Equal(HttpStatusCode.Forbidden, (await other.GetAsync(path)).StatusCode);
@@ -85,8 +88,10 @@ public sealed class ApiFileTests(TokenApp app) : IAsyncLifetime
 
     private async Task<string> SendFileAsync(HttpClient http, string room, string user)
     {
-        if (await app.Get<IChatRooms>().CreateAsync(room, user) is { Refusal: not RoomRefusal.None }) await app.Get<IChatRooms>().JoinAsync(room, user);
-        using var uploaded = await http.PostAsync($"rooms/{room}/files?filename={Uri.EscapeDataString("../<b>é.html")}", new StringContent(Digits));
+        if (await app.Get<IChatRooms>().CreateAsync(room, user) is { Refusal: not RoomRefusal.None })
+            await app.Get<IChatRooms>().JoinAsync(room, user);
+        using var uploaded = await http.PostAsync(
+            $"rooms/{room}/files?filename={Uri.EscapeDataString("../<b>é.html")}", new StringContent(Digits));
         var id = (string)JsonNode.Parse(await uploaded.EnsureSuccessStatusCode().Content.ReadAsStringAsync())!["id"]!;
         (await http.PostAsync($"rooms/{room}/messages", Json($$"""{"text":"here","files":["{{id}}"]}"""))).EnsureSuccessStatusCode();
         return id;

@@ -79,7 +79,8 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
         await using var ann = await RawClient.GreetAsync(shared.Url, _ann);
         Told(await ann.AskAsync(1, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":1,{_room}"), "err", "NotInRoom", "join it first");
         await ann.AskAsync(2, $"\"cmd\":\"join\",{_room}");
-        Told(await ann.AskAsync(3, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":{(25 << 20) + 1},{_room}"), "err", "FileTooLarge", "25 MB");
+        Told(
+            await ann.AskAsync(3, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":{(25 << 20) + 1},{_room}"), "err", "FileTooLarge", "25 MB");
         Told(await ann.AskAsync(4, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":0,{_room}"), "err", "FileEmpty", "nothing to send");
         Told(await ann.AskAsync(5, $"\"cmd\":\"attach\",\"name\":\"../..\",\"bytes\":1,{_room}"), "err", "BadCommand", "without a path");
         Told(await ann.AskAsync(6, "\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":1,\"conference\":\"x\""), "err", "BadCommand", "in a conference");

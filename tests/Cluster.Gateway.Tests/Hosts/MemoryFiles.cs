@@ -32,7 +32,8 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
         Do<(RoomFile File, long Message)?>(() => _files.TryGetValue(id, out var found) && found.Room == room && found.Message > 0 ? (found.File, found.Message) : null);
 
     public Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel) =>
-        Do<Stream?>(() => _files.TryGetValue(id, out var found) ? new MemoryStream(found.Content.ToArray(), (int)offset, (int)length) : null);
+        Do<Stream?>(
+            () => _files.TryGetValue(id, out var found) ? new MemoryStream(found.Content.ToArray(), (int)offset, (int)length) : null);
 
     public Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids) =>
         Do(() => Waiting(room, user, ids));

@@ -49,7 +49,8 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
     private static async Task ExpectStateAsync(MirrorMachine server, string state)
     {
         var status = await MirrorSite.StatusAsync(server);
-        if ((string?)status["databases"]![0]!["state"] != state) throw new InvalidOperationException($"The status is not '{state}': {status}");
+        if ((string?)status["databases"]![0]!["state"] != state)
+            throw new InvalidOperationException($"The status is not '{state}': {status}");
     }
 
     private async Task DiesAsync(string kind, MirrorMachine server)
@@ -67,7 +68,8 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
     }
 
     private Task CutAsync(string kind, MirrorMachine one, params MirrorMachine[] others) => DuringAsync(
-        kind, () => site.Network.CutAsync(one.Index, new(Traffic.Links, Way.Both, Peers: [.. others.Select(other => other.Index)])), s_watched);
+        kind,
+        () => site.Network.CutAsync(one.Index, new(Traffic.Links, Way.Both, Peers: [.. others.Select(other => other.Index)])), s_watched);
 
     private async Task DuringAsync(string kind, Func<Task<Func<Task>>> inject, TimeSpan lasts = default)
     {
@@ -80,7 +82,9 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
         await HealAsync($"{kind}, healed", heal);
     }
 
-    /// <summary>The standby returns with a majority of the votes, but without the commits that the survivor has acknowledged alone.</summary>
+    /// <summary>
+    /// The standby returns with a majority of the votes, but without the commits that the survivor has acknowledged alone.
+    /// </summary>
     private async Task SurvivorDiesAsync()
     {
         await MeasureAsync("standby-dies", _standby.PowerOffAsync);
@@ -119,6 +123,7 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
     private async Task ServedAsync()
     {
         var since = Stopwatch.GetTimestamp();
-        if (await crowd.RecoveredAsync(since, MirrorSite.Limit) is null) throw new InvalidOperationException($"Not served: {crowd.Describe(since)}");
+        if (await crowd.RecoveredAsync(since, MirrorSite.Limit) is null)
+            throw new InvalidOperationException($"Not served: {crowd.Describe(since)}");
     }
 }

@@ -46,8 +46,10 @@ internal sealed class MirrorMachine(int index, string name, string folder, Nemes
             mount --bind {_disk}/etc /etc; mount --bind {_disk}/lib /var/lib; mount -t tmpfs tmpfs /dev/shm
             echo on; while :; do sleep 1000; done
             """;
-        string[] command = [.. network[index].Within, "unshare", "--pid", "--mount", "--ipc", "--fork", "--kill-child", "--mount-proc", "sh", "-ec", setup];
-        _power = Process.Start(new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        string[] command = [.. network[index].Within, "unshare", "--pid", "--mount", "--ipc", "--fork", "--kill-child", "--mount-proc",
+            "sh", "-ec", setup];
+        _power = Process.Start(
+            new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
         if (await _power.StandardOutput.ReadLineAsync() is null)
             throw new InvalidOperationException($"{name} has not started: {await _power.StandardError.ReadToEndAsync()}");
         _init = await Shell.RunAsync($"pgrep -P {_power.Id}");
@@ -82,5 +84,6 @@ internal sealed class MirrorMachine(int index, string name, string folder, Nemes
           DOTNET={Environment.ProcessPath} bash -ec '{command}'
         """);
 
-    public async Task<bool> IsReadyAsync() => (await Shell.TryAsync($"{Within} curl -fsm 2 --noproxy '*' http://127.0.0.1:8080/health/ready")).Code == 0;
+    public async Task<bool> IsReadyAsync() =>
+        (await Shell.TryAsync($"{Within} curl -fsm 2 --noproxy '*' http://127.0.0.1:8080/health/ready")).Code == 0;
 }

@@ -21,14 +21,16 @@ internal static class MirrorRun
         using var feed = new FeedWitness();
         var site = new MirrorSite(folder, network);
         await site.BuildAsync();
-        await using var crowd = await Crowd.GatherAsync([new($"https://{MirrorSite.Address}")], options.Users, options.Pause, isImpatient: false);
+        await using var crowd = await Crowd.GatherAsync(
+            [new($"https://{MirrorSite.Address}")], options.Users, options.Pause, isImpatient: false);
 
         SortedDictionary<string, List<long>> waits = new(StringComparer.Ordinal);
         var faults = new MirrorFaults(site, crowd, (step, wait) =>
         {
             waits.TryAdd(step, []);
             waits[step].Add((long)wait.TotalMilliseconds);
-            Console.Error.WriteLine($"nemesis: {watch.Elapsed.TotalSeconds,6:0.0} s  {step}: the longest wait was {wait.TotalMilliseconds:0} ms");
+            Console.Error.WriteLine(
+                $"nemesis: {watch.Elapsed.TotalSeconds,6:0.0} s  {step}: the longest wait was {wait.TotalMilliseconds:0} ms");
         });
         List<string> findings = [];
         List<string> done = [];
@@ -47,7 +49,8 @@ internal static class MirrorRun
 
         if (!await crowd.StopTalkingAsync(s_settles)) findings.Add($"Commands were not answered at the end: {crowd.Describe(0)}");
         await using var store = await site.OpenAsync();
-        if (!await crowd.ReachAsync(JournalReader.ReadHeads(store), s_settles)) findings.Add("Somebody was not delivered all there is at the end.");
+        if (!await crowd.ReachAsync(JournalReader.ReadHeads(store), s_settles))
+            findings.Add("Somebody was not delivered all there is at the end.");
         await crowd.DisposeAsync();
         findings.AddRange(await feed.JudgeAsync(store, s_settles));
         var result = HistoryChecker.Check(crowd.Histories, crowd.Observed, JournalReader.Read(store));

@@ -33,7 +33,8 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
             "mirror", Path.Combine(folder, "mirror"), "--servers", $"{Servers[0].Address},{Servers[1].Address}",
             "--witness", Witness.Address, "--address", Address,
         ];
-        if (await Tool.RunAsync(words, TextWriter.Null, Console.Error) != 0) throw new InvalidOperationException("The tool wrote no files.");
+        if (await Tool.RunAsync(words, TextWriter.Null, Console.Error) != 0)
+            throw new InvalidOperationException("The tool wrote no files.");
         await Witness.InstallAsync();
         foreach (var server in Servers) await server.InstallAsync();
         await Await.UntilAsync("Patroni lists a synchronous standby", Limit, IsMirroredAsync, ListAsync);
