@@ -50,22 +50,15 @@ internal sealed class S3FileStore : IFileStore, IDisposable
 
     public async Task WriteAsync(string key, Stream content, long length, CancellationToken cancel)
     {
-        if (length > PartBytes)
+        try
         {
-            await WriteInPartsAsync(_prefix + key, content, length, cancel).ConfigureAwait(false);
-            return;
+            if (length > PartBytes) await WriteInPartsAsync(_prefix + key, content, length, cancel).ConfigureAwait(false);
+            else await WriteWholeAsync(_prefix + key, content, length, cancel).ConfigureAwait(false);
         }
-
-        var whole = await ReadPartAsync(content, length, cancel).ConfigureAwait(false);
-        var request = new PutObjectRequest
+        catch (AmazonS3Exception vague) when (vague.ErrorCode == "InternalError")
         {
-            BucketName = _bucket,
-            Key = _prefix + key,
-            InputStream = whole.Open(),
-            UseChunkEncoding = false,
-        };
-        await _client.PutObjectAsync(request, cancel).ConfigureAwait(false);
-        whole.Return();
+            throw new IOException("Its server reports an internal error, as some do when the bucket is full.", vague);
+        }
     }
 
     public async Task<Stream?> OpenAsync(string key, long offset, long length, CancellationToken cancel)
@@ -113,6 +106,14 @@ internal sealed class S3FileStore : IFileStore, IDisposable
         var part = new Part(ArrayPool<byte>.Shared.Rent(length), length);
         await content.ReadExactlyAsync(part.Buffer.AsMemory(0, length), cancel).ConfigureAwait(false);
         return part;
+    }
+
+    private async Task WriteWholeAsync(string key, Stream content, long length, CancellationToken cancel)
+    {
+        var whole = await ReadPartAsync(content, length, cancel).ConfigureAwait(false);
+        var request = new PutObjectRequest { BucketName = _bucket, Key = key, InputStream = whole.Open(), UseChunkEncoding = false };
+        await _client.PutObjectAsync(request, cancel).ConfigureAwait(false);
+        whole.Return();
     }
 
     /// <summary>Reads the next part while one is being sent, so it holds two.</summary>

@@ -16,6 +16,7 @@ internal sealed class SeaweedServer : IDisposable
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-s3-");
     private readonly int _port = TestPorts.Next();
+    private readonly (int Http, int Grpc) _master = (TestPorts.Next(), TestPorts.Next());
     private readonly Process _guard;
 
     public SeaweedServer()
@@ -26,13 +27,13 @@ internal sealed class SeaweedServer : IDisposable
             {"identities":[{"name":"tests","credentials":[{"accessKey":"{{AccessKey}}","secretKey":"{{Secret}}"}],
               "actions":["Admin","Read","Write","List"]}]}
             """);
-        string[] ports = ["master.port", "master.port.grpc", "volume.port", "volume.port.grpc", "filer.port", "filer.port.grpc",
-            "s3.port.grpc"];
+        string[] ports = ["volume.port", "volume.port.grpc", "filer.port", "filer.port.grpc", "s3.port.grpc"];
         _guard = Process.Start(new ProcessStartInfo("setsid",
         [
             "sh", "-c", """ "$@" >log 2>&1 & cat >/dev/null; kill -KILL $!; wait; rm -rf "$PWD" """, "sh", FindProgram(),
             "server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false", "-master.raftHashicorp", "-volume.max=64",
             "-volume.minFreeSpace=100MiB", "-s3", "-s3.config=s3.json", $"-s3.port={_port}", "-s3.port.iceberg=0",
+            $"-master.port={_master.Http}", $"-master.port.grpc={_master.Grpc}",
             .. ports.Select(port => string.Create(CultureInfo.InvariantCulture, $"-{port}={TestPorts.Next()}")),
         ])
         { RedirectStandardInput = true, WorkingDirectory = _folder.FullName })!;
@@ -52,6 +53,21 @@ internal sealed class SeaweedServer : IDisposable
 
     public S3Options OptionsFor(string prefix) =>
         new() { Bucket = Bucket, Prefix = prefix, Url = Url, AccessKey = AccessKey, Secret = Secret };
+
+    /// <summary>A bucket that holds more than its quota takes nothing more.</summary>
+    public async Task SetQuotaAsync(int megabytes)
+    {
+        using var shell = Process.Start(new ProcessStartInfo(FindProgram(), ["shell", $"-master=127.0.0.1:{_master.Http}.{_master.Grpc}"])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            WorkingDirectory = _folder.FullName,
+        })!;
+        await shell.StandardInput.WriteLineAsync(
+            $"s3.bucket.quota -name={Bucket} -op=set -sizeMB={megabytes}\ns3.bucket.quota.enforce -apply").ConfigureAwait(false);
+        shell.StandardInput.Close();
+        await shell.StandardOutput.ReadToEndAsync().ConfigureAwait(false);
+    }
 
     public void Dispose()
     {

@@ -36,6 +36,36 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
             "the node warns", () => site.Node.Status.Findings.Any(finding => !finding.IsFault && finding.Text == failure.Message));
     }
 
+    [Fact]
+    public async Task A_full_bucket_refuses_uploads_with_its_cause_and_still_gives_its_files()
+    {
+        const int Bytes = 3_000_000;
+        var limit = TimeSpan.FromMinutes(1);
+        var site = await NewSite().StartAsync();
+        var (id, _) = await site.SendAsync(Bytes);
+        try
+        {
+            // The server learns the bucket's size from a periodic report.
+            await TestCluster.UntilAsync("the bucket is full", () => TakesMoreAsync(megabytes: 1), takes => !takes, limit);
+            foreach (var bytes in (int[])[Bytes, 9_000_000])
+            {
+                var failure = await Assert.ThrowsAsync<ChatRoomException>(() => site.SendAsync(bytes));
+                Assert.Contains("the bucket is full", failure.Message, StringComparison.Ordinal);
+            }
+
+            Assert.Equal(RoomRefusal.None, (await site.Rooms.SayAsync("lobby", "ann", "No file, then")).Refusal);
+            await site.ExpectAsync(id, Bytes);
+        }
+        finally
+        {
+            await TestCluster.UntilAsync("the bucket has room", () => TakesMoreAsync(megabytes: 100_000), takes => takes, limit);
+        }
+
+        await site.ExpectAsync((await site.SendAsync(7)).Id, 7);
+        await site.TidyLaterAsync();
+        Assert.Equal(2, (await ObjectsAsync()).Count);
+    }
+
     protected override async Task<List<string>> ObjectsAsync()
     {
         var client = servers.S3.Client;
@@ -53,6 +83,13 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
         var name = PostgresServer.NewSchema();
         servers.Postgres.Execute($"CREATE DATABASE {name}");
         return $"{servers.Postgres.ConnectionString};Database={name}";
+    }
+
+    private async Task<bool> TakesMoreAsync(int megabytes)
+    {
+        await servers.S3.SetQuotaAsync(megabytes);
+        var probe = new PutObjectRequest { BucketName = SeaweedServer.Bucket, Key = "probe", ContentBody = "probe" };
+        return await Record.ExceptionAsync(() => servers.S3.Client.PutObjectAsync(probe)) is null;
     }
 
     public sealed class Servers : IDisposable
