@@ -122,4 +122,17 @@ await ok(bob.POST('/{kind}/{name}/messages', { params: withAnn, body: { text: '@
 const mentions = async () => (await ok(ann.GET('/mentions'))).found;
 for (const until = Date.now() + 10_000; (await mentions()).length === 0;) assert.ok(Date.now() < until, 'The mention is not listed.');
 assert.deepEqual((await mentions()).map(hit => hit.direct), ['bob']);
+
+const plan = await ok(bob.POST('/{kind}/{name}/files', {
+  params: { ...withAnn, query: { filename: 'plan.txt' } },
+  body: 'The plan',
+  bodySerializer: body => body,
+  headers: { 'Content-Type': 'application/octet-stream' },
+}));
+await ok(bob.POST('/{kind}/{name}/messages', { params: withAnn, body: { text: 'Here', files: [plan.id] } }));
+const rest = await ok(ann.GET('/{kind}/{name}/files/{file}', {
+  params: { path: { kind: 'direct', name: 'bob', file: plan.id }, header: { Range: 'bytes=4-' } },
+  parseAs: 'text',
+}));
+assert.equal(rest, 'plan');
 assert.deepEqual([...unused], []);
