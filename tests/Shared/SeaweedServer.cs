@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using ActorCluster.Files;
-using ActorCluster.Testing;
 using Amazon.S3;
 
 namespace ActorCluster.Tests.Shared;
@@ -15,8 +14,8 @@ internal sealed class SeaweedServer : IDisposable
     private const string Secret = "the-secret-of-the-tests";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-s3-");
-    private readonly int _port = TestPorts.Next();
-    private readonly (int Http, int Grpc) _master = (TestPorts.Next(), TestPorts.Next());
+    private readonly int _port = NextPort();
+    private readonly (int Http, int Grpc) _master = (NextPort(), NextPort());
     private readonly Process _guard;
 
     public SeaweedServer()
@@ -34,7 +33,7 @@ internal sealed class SeaweedServer : IDisposable
             "server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false", "-master.raftHashicorp", "-volume.max=64",
             "-volume.minFreeSpace=100MiB", "-s3", "-s3.config=s3.json", $"-s3.port={_port}", "-s3.port.iceberg=0",
             $"-master.port={_master.Http}", $"-master.port.grpc={_master.Grpc}",
-            .. ports.Select(port => string.Create(CultureInfo.InvariantCulture, $"-{port}={TestPorts.Next()}")),
+            .. ports.Select(port => string.Create(CultureInfo.InvariantCulture, $"-{port}={NextPort()}")),
         ])
         { RedirectStandardInput = true, WorkingDirectory = _folder.FullName })!;
         Client = new AmazonS3Client(AccessKey, Secret, new AmazonS3Config
@@ -76,6 +75,8 @@ internal sealed class SeaweedServer : IDisposable
         _guard.WaitForExit();
         _guard.Dispose();
     }
+
+    private static int NextPort() => ActorCluster.Testing.TestPorts.Next();
 
     /// <summary>On the PATH, or where tests/install.sh puts it.</summary>
     private static string FindProgram() => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)

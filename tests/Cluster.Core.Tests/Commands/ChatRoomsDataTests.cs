@@ -3,7 +3,6 @@ using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Files;
 using ActorCluster.Lifecycle;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;

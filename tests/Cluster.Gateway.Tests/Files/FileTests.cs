@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 using ActorCluster.Files;
-using ActorCluster.Rooms;
 using static ActorCluster.Gateway.Tests.Frames;
 
 namespace ActorCluster.Gateway.Tests;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 
