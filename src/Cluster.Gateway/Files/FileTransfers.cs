@@ -22,7 +22,7 @@ internal sealed class FileTransfers(IRoomFiles files) : IDisposable
 
     public bool IsStopping => _stopping.IsCancellationRequested;
 
-    /// <summary>Cuts off what is under way: clients begin anew at another node, and the web server need not wait for them.</summary>
+    /// <summary>Cuts off what is under way: clients retry at another node, and the web server need not wait for them.</summary>
     public Task StopAsync() => _stopping.CancelAsync();
 
     public void Dispose() => _stopping.Dispose();
