@@ -106,13 +106,28 @@ export const embeddingCases = {
     assert.deepEqual(await room.evaluate('codes'), ['Closed', 'Closed']);
   },
 
-  async 'the next user does not get the draft of the last'({ gateway, open, part, room, page }) {
+  async 'the next user does not get the draft of the last'({ gateway, open, part, room }) {
     await open();
     await gateway.frame({ cmd: 'rooms' });
     await part('input').fill('private');
     gateway.user = 'eve';
-    await room.evaluate(element => element.setAttribute('user', 'eve'));
-    await page.waitForFunction(() => document.querySelector('actor-cluster-room').client.user === 'eve');
+    const whileConnecting = await room.evaluate(async element => {
+      element.setAttribute('user', 'eve');
+      await Promise.resolve();
+      return element.shadowRoot.querySelector('[part~=input]').value;
+    });
+    assert.equal(whileConnecting, '');
+  },
+
+  async 'a draft is dropped when the server names another user'({ gateway, open, part, room }) {
+    await open();
+    await gateway.frame({ cmd: 'rooms' });
+    await part('input').fill('private');
+    gateway.user = 'eve';
+    await room.evaluate(element => new Promise(connected => {
+      element.addEventListener('actor-cluster-connection', ({ detail }) => detail.state === 'connected' && connected());
+      element.setAttribute('lang', 'en');
+    }));
     assert.equal(await part('input').inputValue(), '');
   },
 

@@ -34,6 +34,8 @@ export class ActorClusterRoom extends Base {
   /** The settings that are in effect, as one text; null while the element is not in a document. @type {string | null} */
   #settings = null;
   #restartTimer = 0;
+  /** The attribute `user` of the last connection. The server may spell the name differently. */
+  #namedUser = '';
 
   constructor() {
     super();
@@ -151,6 +153,9 @@ export class ActorClusterRoom extends Base {
     if (room === null) return null;
     const options = clientOptionsOf(this, this.#accessToken && (signal => this.#accessToken?.(signal)));
     const client = new ClusterClient(options);
+    const user = options.user ?? '';
+    if (user !== this.#namedUser) this.#drafts.user = user; // Connecting may take long, and the last user's draft must not show.
+    this.#namedUser = user;
     return new Connection(client, room, words, {
       items: items => this.#dispatch('items', { room, items: structuredClone(items) }),
       connection: change => {
