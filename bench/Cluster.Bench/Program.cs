@@ -38,6 +38,7 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["return"] = People.ReturnAsync,
     ["visit"] = Visits.RunAsync,
     ["placement"] = Placements.RunAsync,
+    ["webinar"] = Webinars.RunAsync,
     ["restore"] = Restores.RunAsync,
     ["files"] = LargeFiles.FolderAsync,
     ["files-s3"] = LargeFiles.S3Async,

@@ -27,6 +27,9 @@ public sealed class ClientConference
     /// <summary>The conference's name.</summary>
     public string Name { get; }
 
+    /// <summary>While <see cref="JoinAsync"/> waits for the conference to open: when it does. Otherwise null.</summary>
+    public DateTimeOffset? Starts { get; private set; }
+
     /// <summary>Creates the conference with the user as its host. The user still has to join it.</summary>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.RoomExists"/>: a name is used once.</exception>
     public async Task<long> ScheduleAsync(ConferencePlan? plan = null, CancellationToken cancel = default) =>
@@ -36,7 +39,7 @@ public sealed class ClientConference
     /// Joins the conference, and waits without a time limit until a host admits the user or the conference opens. A conference
     /// that does not exist is created, with the user as its host.
     /// </summary>
-    /// <param name="waits">Called once if the user has to wait.</param>
+    /// <param name="waits">Called once if the user has to wait; see <see cref="Starts"/>.</param>
     /// <param name="cancel">Stops the waiting; then call <see cref="LeaveAsync"/>.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.Locked"/>.</exception>
     public async Task<Joined> JoinAsync(Action? waits = null, CancellationToken cancel = default)
@@ -45,10 +48,13 @@ public sealed class ClientConference
         {
             try
             {
-                return await _client.JoinAsync(_room, cancel).ConfigureAwait(false);
+                var joined = await _client.JoinAsync(_room, cancel).ConfigureAwait(false);
+                Starts = null;
+                return joined;
             }
             catch (CommandRefusedException refused) when (refused.Code == ErrorCodes.Waiting)
             {
+                Starts = refused.Starts;
                 waits?.Invoke();
                 waits = null;
             }

@@ -78,6 +78,7 @@ internal static class ClientFrames
         if (plan.Expected != 0) json.WriteNumber("expected"u8, plan.Expected);
         if (plan.PeopleMax != 0) json.WriteNumber("peopleMax"u8, plan.PeopleMax);
         if (plan.Lobby) json.WriteBoolean("lobby"u8, true);
+        if (plan.Webinar) json.WriteBoolean("webinar"u8, true);
     });
 
     /// <summary>A body with op, id and, above 0, prev put before it.</summary>

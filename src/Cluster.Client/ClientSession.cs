@@ -335,7 +335,7 @@ internal sealed class ClientSession
             if (command.OpensRoom) _rooms.NotOpened(command.Room);
             if (command.Kind == CommandKind.Fill) _rooms.NotFilled(command, _frame.Code, _frame.Message, effects);
             else if (command.Kind == CommandKind.Follow) Entities.Ended(_frame, effects);
-            else effects.Add(new ClientEffect.Complete(command, new Answer(_frame.Code, _frame.Message)));
+            else effects.Add(new ClientEffect.Complete(command, new Answer(_frame.Code, _frame.Message, Found: _frame.Starts)));
         }
     }
 }

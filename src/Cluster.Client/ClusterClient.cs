@@ -189,6 +189,7 @@ public sealed partial class ClusterClient : IAsyncDisposable
             command.Abandoned = true;
             throw;
         }
-        return answer.Code is null ? answer : throw new CommandRefusedException(answer.Code, answer.Message ?? "");
+        return answer.Code is null ? answer
+            : throw new CommandRefusedException(answer.Code, answer.Message ?? "") { Starts = answer.Found as DateTimeOffset? };
     }
 }

@@ -27,6 +27,9 @@ public sealed class CommandRefusedException : ClusterClientException
         : base(code, message)
     {
     }
+
+    /// <inheritdoc cref="ClientConference.Starts" />
+    internal DateTimeOffset? Starts { get; init; }
 }
 
 /// <summary>

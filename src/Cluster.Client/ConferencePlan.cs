@@ -15,6 +15,9 @@ public sealed record ConferencePlan
     /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
     public bool Lobby { get; init; }
 
+    /// <summary>Whether only hosts and those whom they bring on stage can send.</summary>
+    public bool Webinar { get; init; }
+
     /// <summary>What people may send, of audio, camera and screen; null for all.</summary>
     public IReadOnlyList<string>? Media { get; init; }
 }

@@ -18,10 +18,16 @@ public sealed record ConferenceState
     /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
     public bool Lobby { get; init; }
 
+    /// <summary>Whether only hosts and those whom they bring on stage can send.</summary>
+    public bool Webinar { get; init; }
+
+    /// <summary>In a webinar: the number of all participants, with the audience. Otherwise 0.</summary>
+    public int Members { get; init; }
+
     /// <summary>What people may send: audio, camera, screen.</summary>
     public IReadOnlyList<string> Media { get; init; } = [];
 
-    /// <summary>The node that carries the audio and video; null if there is none.</summary>
+    /// <summary>The node that carries this user's audio and video; null if there is none.</summary>
     public string? Node { get; init; }
 
     /// <summary>Whether new users are kept out.</summary>
@@ -36,7 +42,7 @@ public sealed record ConferenceState
     /// <summary>The users who may admit, mute and remove others, whether or not they are present.</summary>
     public IReadOnlyList<string> Hosts { get; init; } = [];
 
-    /// <summary>The participants, the earliest first.</summary>
+    /// <summary>The participants, the earliest first. Of a webinar's audience, only this user and those with a raised hand.</summary>
     public IReadOnlyList<ConferencePerson> People { get; init; } = [];
 
     /// <summary>The users who are waiting to be admitted, the earliest first.</summary>
@@ -54,6 +60,9 @@ public sealed record ConferencePerson
 
     /// <summary>Whether the participant has raised their hand.</summary>
     public bool Hand { get; init; }
+
+    /// <summary>Whether a host has brought the participant on the stage of a webinar.</summary>
+    public bool Stage { get; init; }
 
     /// <summary>The media that the user reports sending: audio, camera, screen.</summary>
     public IReadOnlyList<string> Media { get; init; } = [];

@@ -129,6 +129,12 @@ public static class ErrorCodes
     /// <summary>Conferences: this kind of media is not allowed.</summary>
     public const string MediaNotAllowed = "MediaNotAllowed";
 
+    /// <summary>Webinars: the user is in the audience, and cannot send.</summary>
+    public const string NotOnStage = "NotOnStage";
+
+    /// <summary>Webinars: only a user who has raised their hand can be brought on stage.</summary>
+    public const string NoRaisedHand = "NoRaisedHand";
+
     /// <summary>The sign-in has expired.</summary>
     public const string Expired = "Expired";
 

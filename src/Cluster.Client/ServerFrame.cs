@@ -59,6 +59,9 @@ internal sealed class ServerFrame
     /// <summary>Below 0 if the server gave none.</summary>
     public int AfterMs { get; private set; }
 
+    /// <summary>With the error <c>Waiting</c>: when the conference opens; null if it has.</summary>
+    public DateTimeOffset? Starts { get; private set; }
+
     public string Room { get; private set; } = "";
     public string User { get; private set; } = "";
     public string Client { get; private set; } = "";
@@ -165,6 +168,7 @@ internal sealed class ServerFrame
         (_online, _people, _rooms, _found, _state) = (null, null, null, null, null);
         Id = Seq = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
         AfterMs = SpreadMs = -1;
+        Starts = null;
         Retry = Resumed = Stale = false;
         Hosts.Clear();
         _items.Clear();
@@ -191,6 +195,7 @@ internal sealed class ServerFrame
         else if (Is(ref json, "message"u8)) Message = json.GetString() ?? "";
         else if (Is(ref json, "retry"u8)) Retry = json.GetBoolean();
         else if (Is(ref json, "afterMs"u8)) AfterMs = json.GetInt32();
+        else if (Is(ref json, "starts"u8)) Starts = DateTimeOffset.FromUnixTimeMilliseconds(json.GetInt64());
         else if (Is(ref json, "online"u8)) ReadOnline(ref json);
         else if (Is(ref json, "rooms"u8)) ReadRooms(ref json);
         else if (Is(ref json, "people"u8)) ReadStatuses(ref json);

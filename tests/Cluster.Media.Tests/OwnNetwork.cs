@@ -43,7 +43,7 @@ internal static class OwnNetwork
         var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         try
         {
-            await process.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(240));
+            await process.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(400));
         }
         catch (TimeoutException)
         {

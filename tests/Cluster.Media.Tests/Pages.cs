@@ -26,7 +26,7 @@ internal static class Pages
         await people[1].ClickAsync("#mute");
 
         foreach (var page in people) await page.EvaluateAsync("seen.longest = 0");
-        KillJanus(nodes[await NodeOfAsync(people[0])].Id);
+        nodes.KillJanus(await NodeOfAsync(people[0]));
         await Task.WhenAll(people.Select(SeesAsync));
         var without = await LongestAsync(people);
         Seen(string.Create(CultureInfo.InvariantCulture, $"the media server was killed; pictures again after {without:0.0} s"));
@@ -74,12 +74,6 @@ internal static class Pages
 
     /// <summary>Index of the node over which their pictures go.</summary>
     private static async Task<int> NodeOfAsync(IPage page) => int.Parse((await page.EvaluateAsync<string>("document.querySelector('#conference').dataset.node"))["node".Length..], CultureInfo.InvariantCulture) - 1;
-
-    private static void KillJanus(int node)
-    {
-        var janus = Process.GetProcessesByName("janus").Single(p => File.ReadAllText($"/proc/{p.Id}/stat").Split(' ')[3] == $"{node}"); // Its parent.
-        janus.Kill();
-    }
 
     private static async Task<IPage> EnterAsync(IBrowser browser, int node, string user)
     {

@@ -31,9 +31,20 @@ public sealed class PagesTests(ITestOutputHelper log)
     [Trait("Duration", "long")]
     public Task Small_tiles_and_weak_connections_get_small_pictures() => PassesAsync("simulcast", "loses packets");
 
+    [Fact]
+    public Task A_branch_sees_the_head_office_through_relays() => PassesAsync("zones --short", "the next sender is seen");
+
+    [Fact]
+    [Trait("Duration", "long")]
+    public Task A_stream_crosses_the_link_once_and_the_call_outlasts_servers_and_firewalls() => PassesAsync("zones", "a newcomer sees it");
+
+    [Fact]
+    [Trait("Duration", "long")]
+    public Task Joins_and_leaves_leave_no_relay_and_no_port() => PassesAsync("churn", "\"portsAfterTheEnd\":0");
+
     private async Task PassesAsync(string scenario, string printed)
     {
-        var (code, output) = await OwnNetwork.RunAsync(scenario);
+        var (code, output) = await OwnNetwork.RunAsync(scenario.Split(' '));
         log.WriteLine(output);
         Assert.True(code == 0, output);
         Assert.Contains(printed, output, StringComparison.Ordinal);

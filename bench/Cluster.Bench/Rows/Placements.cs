@@ -45,6 +45,7 @@ internal static class Placements
             (figures[$"{scene}_moves"], figures[$"{scene}_moved_people"]) = (moves, moved);
             (moves, moved) = (0, 0);
         }
+        foreach (var (name, value) in ZoneScenes.Figures(meetings)) figures[name] = value;
         return Task.FromResult(new Figure("placement", figures["burst"], "max/mean load")
         {
             Yardstick = figures["burst_least_conferences"],

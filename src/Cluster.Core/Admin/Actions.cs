@@ -125,7 +125,7 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
         var key = ConferenceKey.Of(conference);
         for (var tries = 0; tries < MoveTries; tries++, await Task.Delay(MoveAgainAfter).ConfigureAwait(false))
         {
-            if ((await chat.MembershipAsync(key, "", withState: true).ConfigureAwait(false)).Conference?.Media is not { Life: not 0 } media)
+            if ((await chat.OwnStateAsync(key, "").ConfigureAwait(false)).Conference?.Media is not { Life: not 0 } media)
                 return new(false, $"Conference {conference} has no audio or video on any node.");
             if (media.Node == to) return new(true, $"Conference {conference} goes over {to}.");
             if ((await places.ExplainAsync(new PlacementRequest(conference)).ConfigureAwait(false)).Candidates.FirstOrDefault(c => c.Node == to)?.Obstacle is { } obstacle)

@@ -35,7 +35,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
                 var row = Row(node, incarnation, incarnation.Id == node.Membership!.Self.Id ? sources.Diagnostics.Findings : findings[incarnation.Id]);
                 var isIn = incarnation.State == IncarnationState.Up;
                 row["shards"] = shards.Count(home => isIn && home.IncarnationId == incarnation.Id);
-                row["conferences"] = loads.Rooms.Count(room => isIn && room.IncarnationId == incarnation.Id);
+                row["conferences"] = loads.Rooms.Count(room => isIn && room.Uses(incarnation.Id));
                 row["mediaLoad"] = loads.Nodes.FirstOrDefault(n => n.IncarnationId == incarnation.Id && n.HasRooms) is { } server ? Math.Round(loads.LoadOf(server), 2) : null;
                 row["jobs"] = jobs.GetValueOrDefault(incarnation.Id);
                 return row;
@@ -55,7 +55,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         var regions = sources.Diagnostics.Shards!.Latest().Shards.Where(region => region.Node.ToString() == incarnation?.Address).ToList();
         var shards = regions.Sum(region => region.Count);
         var conferences = (await new MediaRoomTable(node.Store, db).RoomsAsync().ConfigureAwait(false))
-            .Count(room => room.IncarnationId == incarnation?.Id);
+            .Count(room => room.Uses(incarnation?.Id ?? 0));
         var jobs = (await new JobTable(node.Store, db).HeldAsync().ConfigureAwait(false))
             .Count(job => job.IncarnationId == incarnation?.Id);
         return new()

@@ -47,12 +47,16 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
         };
     }
 
-    /// <summary>Those that have a media room.</summary>
-    public async Task<JsonObject> ConferencesAsync()
+    /// <summary>Those that have a media room; the servers of those with relays; and the links between zones, for all conferences.</summary>
+    public async Task<JsonObject> ConferencesAsync(ZoneLinks links)
     {
         var homes = await new HomeTable(node.Store, db, HomeTable.Conference).ReadAsync().ConfigureAwait(false);
-        var page = (await new MediaRoomTable(node.Store, db).RoomsAsync().ConfigureAwait(false))
-            .Where(room => room.Conference.Contains(_find, StringComparison.OrdinalIgnoreCase) && string.CompareOrdinal(room.Conference, asked["after"]) > 0 && IsAsked(HomeOf(room)))
+        var table = new MediaRoomTable(node.Store, db);
+        var view = new PlacementView(
+            [.. await table.NodesAsync().ConfigureAwait(false)], await table.RoomsAsync().ConfigureAwait(false), links, node.Clock.GetUtcNow());
+        var page = view.Rooms
+            .Where(room => room.Conference.Contains(_find, StringComparison.OrdinalIgnoreCase) && string.CompareOrdinal(room.Conference, asked["after"]) > 0)
+            .Where(room => IsAsked(HomeOf(room)) || room.Parts.Any(part => part.Node == _node))
             .OrderBy(room => room.Conference, StringComparer.Ordinal).Take(most + 1).ToList();
         return new()
         {
@@ -62,6 +66,8 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
                 ["expected"] = room.People,
                 ["mostPeople"] = room.MostPeople,
             })),
+            ["servers"] = MediaViews.Servers(page.Take(most), view),
+            ["links"] = MediaViews.Links(view),
             ["next"] = page.Count > most ? page[most - 1].Conference : "",
         };
 

@@ -21,7 +21,7 @@ internal sealed class Views(NodeState node, AdminSources sources, StoreSession d
         "usage" => await new UsageViews(node, db).NowAsync().ConfigureAwait(false),
         "history" => await new UsageViews(node, db).HistoryAsync().ConfigureAwait(false),
         "rooms" => await new RoomViews(node, db, asked, _most).RoomsAsync().ConfigureAwait(false),
-        "conferences" => await new RoomViews(node, db, asked, _most).ConferencesAsync().ConfigureAwait(false),
+        "conferences" => await new RoomViews(node, db, asked, _most).ConferencesAsync(sources.Links).ConfigureAwait(false),
         "jobs" => await JobsAsync(new JobTable(node.Store, db)).ConfigureAwait(false),
         "feed" => await new FeedOperations(node).ViewAsync(db, _most).ConfigureAwait(false),
         "events" => await EventsAsync(new EventTable(node.Store, db)).ConfigureAwait(false),

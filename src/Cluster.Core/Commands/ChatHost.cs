@@ -105,7 +105,9 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         _calls.CallAsync<RoomReply>(new RoomCall(room, _calls.NextNumber(), command, id, after), ofAClient: true, inline);
 
     public Task<MembershipStatus> MembershipAsync(string room, string user, bool withState = false) =>
-        _calls.AskAsync<MembershipStatus>(new RoomQuery(room, _calls.NextNumber(), user, withState));
+        withState ? RoomStates.ReadAsync(part => AskAsync(room, user, part)) : AskAsync(room, user, part: null);
+
+    public Task<MembershipStatus> OwnStateAsync(string room, string user) => AskAsync(room, user, new StatePart(IsOwn: true));
 
     public void Follow(string key, IEntityListener listener) => Entities.Follow(key, listener);
 
@@ -133,4 +135,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         _store.System = null;
         return Entities.DisposeAsync();
     }
+
+    private Task<MembershipStatus> AskAsync(string room, string user, StatePart? part) =>
+        _calls.AskAsync<MembershipStatus>(new RoomQuery(room, _calls.NextNumber(), user, part is not null) { Part = part ?? default });
 }

@@ -34,7 +34,7 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
     public async Task<ConferenceView?> ViewAsync(string conference, CancellationToken cancel = default)
     {
         var (known, rejection) = await _calls.TrySendAsync("", new ConferenceStateRequest(KeyOf(conference)), cancel).ConfigureAwait(false);
-        return rejection is null ? ConferenceView.Of(known.State, known.Head) : null;
+        return rejection is null ? ConferenceView.Of(known.State, known.Status.Head) : null;
     }
 
     public IAsyncEnumerable<ConferenceEntry> ListenAsync(string conference, long? after = null, CancellationToken cancel = default)

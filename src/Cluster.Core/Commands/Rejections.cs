@@ -16,9 +16,17 @@ internal static class Rejections
 
     public static Rejection Of(RoomRefusal refusal, string room) => new(refusal.ToString(), Explain(refusal, room));
 
-    public static Rejection Of(RoomReply refused, string room) => refused.Remark == ReplyRemark.HostAway
-        ? new(nameof(RoomRefusal.Waiting), "No host is here. You wait until one comes and lets you in; join again to see.")
-        : Of(refused.Refusal, room);
+    public static Rejection Of(RoomReply refused, string room) => refused switch
+    {
+        { Starts: { } starts } => new(nameof(RoomRefusal.Waiting), FormattableString.Invariant(
+            $"{RoomKey.Describe(room, asBeginning: true)} starts at {starts.UtcDateTime:yyyy-MM-dd HH:mm} UTC. Join again then."))
+        { Starts = starts },
+        { Remark: ReplyRemark.HostAway } =>
+            new(nameof(RoomRefusal.Waiting), "No host is here. You wait until one comes and lets you in; join again to see."),
+        _ => Of(refused.Refusal, room),
+    };
+
+    public static Rejection OtherDevice(string room) => new("OtherDevice", $"You have joined {RoomKey.Describe(room)} on another device.");
 
     /// <summary>Clients come back within a second, and not all at the same moment.</summary>
     public static Rejection DatabaseUnavailable() =>
@@ -56,6 +64,8 @@ internal static class Rejections
         RoomRefusal.NoSuchFile => "There is no such file, or it is not for you; a file is attached once, by the user who uploaded it, in the same room.",
         RoomRefusal.Blocked => "This user does not accept messages or invitations from you.",
         RoomRefusal.LinkRevoked => "This guest link was revoked. Ask a host for a new one.",
+        RoomRefusal.NotOnStage => Webinar.AudienceCannotSend,
+        RoomRefusal.NoRaisedHand => "Only a user who has raised their hand can be brought on stage.",
         _ => refusal.ToString(),
     };
 }

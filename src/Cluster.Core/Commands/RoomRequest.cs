@@ -32,7 +32,10 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     /// <summary>Nobody must wait to leave, or to protect themselves or a conference.</summary>
     public override RateCost Cost => Command switch
     {
-        LeaveCommand or ConferenceCommand.Do { Act: ConferenceAct.Mute or ConferenceAct.Remove or ConferenceAct.Lock or ConferenceAct.End } => RateCost.None,
+        LeaveCommand or ConferenceCommand.Do
+        {
+            Act: ConferenceAct.Mute or ConferenceAct.Remove or ConferenceAct.Unstage or ConferenceAct.Lock or ConferenceAct.End,
+        } => RateCost.None,
         JoinCommand => RateCost.IfStored,
         _ => Effects.HasFlag(RoomEffects.Speak) ? RateCost.Message : RateCost.Change,
     };

@@ -24,8 +24,6 @@ internal sealed class Conference : IRoomRules
     private readonly ConferencePeople _people = new();
     private ConferencePlan _plan = new();
     private string? _madeBy;
-    private bool _isStarted;
-    private bool _isLocked;
     private bool _hasEnded;
     private bool _isPinned;
     private long _meetingFrom;
@@ -34,8 +32,22 @@ internal sealed class Conference : IRoomRules
 
     public int Members => _people.Here;
 
-    /// <summary>Where its audio and video are.</summary>
+    public ConferencePlan Plan => _plan;
+
+    /// <summary>For reading only.</summary>
+    public ConferencePeople People => _people;
+
+    /// <summary>A host has opened it.</summary>
+    public bool IsStarted { get; private set; }
+
+    /// <summary>No stranger may come in.</summary>
+    public bool IsLocked { get; private set; }
+
+    /// <summary>Where its audio and video are. With relays this is its home server, and participants may use others.</summary>
     public MediaPlace Media => _media;
+
+    /// <summary>A participant uses another media server than its home server.</summary>
+    public bool IsSpread => _people.Servers.Any(life => life != _media.Life);
 
     /// <summary>Until a host schedules it again.</summary>
     public bool HasEnded => _hasEnded;
@@ -46,18 +58,23 @@ internal sealed class Conference : IRoomRules
     /// <summary>Somebody is here who may send.</summary>
     public bool WantsMedia => Members > 0 && _plan.Media != MediaKinds.None;
 
-    /// <summary>Its plan allows cameras.</summary>
-    public bool HasCameras => _plan.Media.HasFlag(MediaKinds.Camera);
-
-    /// <summary>How many people its plan expects, null for unknown.</summary>
-    public int? Expected => _plan.Expected > 0 ? _plan.Expected : null;
-
     /// <summary>Those who are gone once nothing is heard of them: here by a connection, or waiting.</summary>
     public IEnumerable<string> Attended =>
         _people.All.Where(p => p is { Standing: PersonStanding.Here, IsAttended: true } or { Standing: PersonStanding.Waiting }).Select(p => p.Name);
 
     /// <summary>Null for whom it does not know.</summary>
     public Person? Find(string user) => _people.Find(user);
+
+    /// <summary>The same, with a stranger in place of null.</summary>
+    public Person Of(string user) => _people.Find(user) ?? new Person(user);
+
+    public bool Leads(RoomCommand command) => _madeBy is not null && (command.IsAdmin || Of(command.User).IsHost);
+
+    /// <inheritdoc cref="ConferenceState.ServerOf" />
+    public MediaPlace? ServerOf(string user) => _media.For(Find(user));
+
+    /// <summary>Whether it needs a room on the media server of that node incarnation.</summary>
+    public bool Uses(long life) => life == _media.Life || _people.Servers.Contains(life);
 
     public long JoinedSeq(string user) => Of(user) is { Standing: PersonStanding.Here } person ? person.Since : 0;
 
@@ -70,7 +87,9 @@ internal sealed class Conference : IRoomRules
 
     public bool ReadsAfterEnd(string user) => _hasEnded && Of(user).ReadsAfterEnd;
 
-    public RoomDecision Decide(RoomCommand command, long nowUnixMs) => command switch
+    public RoomDecision Decide(RoomCommand command, long nowUnixMs) => Webinar.Mark(DecideUnmarked(command, nowUnixMs), _plan, Of);
+
+    private RoomDecision DecideUnmarked(RoomCommand command, long nowUnixMs) => command switch
     {
         ConferenceCommand.Schedule again when _madeBy is not null && !(again.MayReopen && _hasEnded && Leads(again)) => Refuse(RoomRefusal.RoomExists),
         ConferenceCommand.Schedule schedule => new(new ConferenceEvent.Scheduled(schedule.User, schedule.Plan)),
@@ -78,7 +97,10 @@ internal sealed class Conference : IRoomRules
         CreateCommand create => new(new CreatedEvent(create.User) { IsAttended = create.IsAttended, Device = create.Device, IsAdmin = create.IsAdmin }),
         LeaveCommand when Of(command.User).IsInvited && !_hasEnded => new(new LeftEvent(command.User)), // The user declines.
         LeaveCommand or ConferenceCommand.Lose => new(Of(command.User).Standing is PersonStanding.Here or PersonStanding.Waiting ? new LeftEvent(command.User) : null),
-        ConferenceCommand.Place place => new(_madeBy is null || place.Media == _media ? null : new ConferenceEvent.Placed(place.Media)),
+        ConferenceCommand.Place { Media: var place } when _madeBy is null || place == _media || (place.Life != 0 && place.Life == _media.Life) =>
+            default,
+        ConferenceCommand.Place place => new(new ConferenceEvent.Placed(place.Media)),
+        ConferenceCommand.Assign assign => Assign(assign),
         DeleteCommand delete => Delete(delete),
         EraseCommand erase => RoomDecision.Of([.. Erase(erase)]),
         JoinCommand { GuestLink: { } link } guest when _madeBy is null || (link != _linkGeneration && JoinedSeq(guest.User) == 0) =>
@@ -89,7 +111,7 @@ internal sealed class Conference : IRoomRules
         JoinCommand join => Join(join, nowUnixMs),
         SayCommand { Text.Length: > ChatRoom.TextCharactersMax } => Refuse(RoomRefusal.TextTooLong),
         SayCommand say => (say.IsSystem ? _madeBy is not null : JoinedSeq(say.User) > 0) ? new(say.ToEvent()) : Refuse(RoomRefusal.NotInRoom),
-        ConferenceCommand.Do act => Do(act),
+        ConferenceCommand.Do act => ConferenceActs.Decide(this, act),
         _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
     };
 
@@ -154,6 +176,13 @@ internal sealed class Conference : IRoomRules
                 break;
             case ConferenceEvent.Placed(var media):
                 _media = media;
+                foreach (var person in _people.All.Where(p => p.Server is not null).ToList()) _people.Set(person with { Server = null });
+                break;
+            case ConferenceEvent.Assigned("", _, var home):
+                _media = home;
+                break;
+            case ConferenceEvent.Assigned(var user, var zone, var server):
+                _people.Set(Of(user) with { Zone = zone, Server = server });
                 break;
             default:
                 break; // A message changes nobody's standing.
@@ -162,15 +191,26 @@ internal sealed class Conference : IRoomRules
 
     IRoomState? IRoomRules.StateFor(string user) => StateFor(user);
 
-    /// <inheritdoc cref="IRoomRules.StateFor" />
-    public ConferenceState? StateFor(string user) => _madeBy is null || (user.Length > 0 && Of(user) is not ({ Standing: PersonStanding.Here } or { IsHost: true })) ? null : State();
+    /// <inheritdoc cref="IRoomRules.StateFor(string)" />
+    public ConferenceState? StateFor(string user) => MayKnow(user) ? State(_people.All) : null;
 
-    public RoomSnapshot Save(IReadOnlyList<ClientCommands> clients) => new(_madeBy, [], clients, _madeBy is null ? null : State());
+    public IRoomState? StateFor(string user, StatePart part)
+    {
+        if (!MayKnow(user)) return null;
+        if (part.IsOwn) return State(Find(user) is { } own ? [own] : []);
+        var shown = _people.All.Where(person => person is { IsHost: true } or { Standing: PersonStanding.Here or PersonStanding.Waiting })
+            .Where(person => user.Length == 0 || person.Name == user || Webinar.IsListed(_plan, person));
+        if (part.After is not { } after) return State(shown);
+        var (page, next) = ConferenceState.PageOf(shown, after);
+        return State(page) with { Next = next };
+    }
+
+    public RoomSnapshot Save(IReadOnlyList<ClientCommands> clients) => new(_madeBy, [], clients, _madeBy is null ? null : State(_people.All));
 
     public void Restore(RoomSnapshot snapshot)
     {
         if (snapshot.State is not ConferenceState state) return;
-        (_madeBy, _plan, _isStarted, _isLocked, _hasEnded, _media) = (state.MadeBy, state.Plan, state.IsStarted, state.IsLocked, state.HasEnded, state.Media);
+        (_madeBy, _plan, IsStarted, IsLocked, _hasEnded, _media) = (state.MadeBy, state.Plan, state.IsStarted, state.IsLocked, state.HasEnded, state.Media);
         _isPinned = state.IsPinned;
         _meetingFrom = state.MeetingFrom;
         _linkGeneration = state.LinkGeneration;
@@ -179,18 +219,18 @@ internal sealed class Conference : IRoomRules
 
     private static RoomDecision Refuse(RoomRefusal why) => new(null, why);
 
-    private ConferenceState State() => new(_madeBy!, _plan, _isStarted, _isLocked, _hasEnded, [.. _people.All.OrderBy(p => p.Since)], _media)
-    { IsPinned = _isPinned, MeetingFrom = _meetingFrom, LinkGeneration = _linkGeneration };
+    private bool MayKnow(string user) =>
+        _madeBy is not null && (user.Length == 0 || Of(user) is { Standing: PersonStanding.Here } or { IsHost: true });
 
-    private Person Of(string user) => _people.Find(user) ?? new Person(user);
+    private ConferenceState State(IEnumerable<Person> people) =>
+        new(_madeBy!, _plan, IsStarted, IsLocked, _hasEnded, [.. people.OrderBy(p => p.Since)], _media)
+        { IsPinned = _isPinned, MeetingFrom = _meetingFrom, LinkGeneration = _linkGeneration };
 
     /// <summary>Behind a lobby, one who needed no admission reads from their first join on.</summary>
     private Person LetIn(Person person, long seq) =>
         person.Standing == PersonStanding.Waiting || (_plan.HasLobby && person.ReadsFrom == 0 && person.Name != _madeBy)
             ? person with { ReadsFrom = seq }
             : person;
-
-    private bool Leads(RoomCommand command) => _madeBy is not null && (command.IsAdmin || Of(command.User).IsHost);
 
     /// <summary>Only the hosts carry over into the next meeting.</summary>
     private void Reopen(long seq)
@@ -199,7 +239,7 @@ internal sealed class Conference : IRoomRules
         _people.Clear();
         foreach (var host in hosts) _people.Set(new Person(host, PersonStanding.Welcome, seq, IsHost: true));
         _meetingFrom = seq;
-        _hasEnded = _isStarted = _isLocked = _isPinned = false;
+        _hasEnded = IsStarted = IsLocked = _isPinned = false;
     }
 
     /// <summary>An admission holds for one stay, and only while somebody is there.</summary>
@@ -214,25 +254,27 @@ internal sealed class Conference : IRoomRules
         var person = Of(join.User);
         var isGuest = join.GuestLink is not null;
         var isStranger = (person.Standing is PersonStanding.None or PersonStanding.Waiting && !Leads(join)) || (isGuest && !person.IsGuest);
-        var isOpen = _isStarted || _plan.Starts is not { } starts || nowUnixMs >= starts.ToUnixTimeMilliseconds();
+        var isOpen = IsStarted || _plan.Starts is not { } starts || nowUnixMs >= starts.ToUnixTimeMilliseconds();
         return person.Standing switch
         {
             PersonStanding.Here when join.Device != 0 && person.Device != 0 && join.Device != person.Device =>
                 Admit(join, person) with { First = new LeftEvent(join.User) { IsReplaced = true } },
             PersonStanding.Here => new(null, KnownSeq: person.Since),
             PersonStanding.Removed when !join.IsAdmin => Refuse(RoomRefusal.Removed),
-            _ when isStranger && _isLocked => Refuse(RoomRefusal.Locked),
-            _ when isStranger && (_plan.HasLobby || isGuest || !isOpen) => Wait(person, isGuest),
+            _ when isStranger && IsLocked => Refuse(RoomRefusal.Locked),
+            _ when isStranger && (_plan.HasLobby || isGuest || !isOpen) => Wait(person, isGuest) with { Starts = isOpen ? null : _plan.Starts },
             _ when Members >= (Leads(join) ? PeopleMax + HostsBeyondMax : _plan.PeopleMax) => Refuse(RoomRefusal.RoomFull),
             _ => Admit(join, person),
         };
     }
 
-    private static RoomDecision Admit(JoinCommand join, Person person)
+    private RoomDecision Admit(JoinCommand join, Person person)
     {
         List<RoomEvent> then = [];
         if (join.IsAdmin && !person.IsHost) then.Add(new ConferenceEvent.Did("", ConferenceAct.Host, join.User, MediaKinds.None));
-        if (person.IsMuted || person.ComesMuted) then.Add(new ConferenceEvent.Did("", ConferenceAct.Mute, join.User, MediaKinds.None));
+        if (person.IsOnStage) then.Add(new ConferenceEvent.Did("", ConferenceAct.Stage, join.User, MediaKinds.None)); // On another device.
+        if ((person.IsMuted || person.ComesMuted) && (join.IsAdmin || Webinar.MaySend(_plan, person)))
+            then.Add(new ConferenceEvent.Did("", ConferenceAct.Mute, join.User, MediaKinds.None));
         return new(new JoinedEvent(join.User) { IsAttended = join.IsAttended, Device = join.Device, IsAdmin = join.IsAdmin }) { Then = then };
     }
 
@@ -278,48 +320,17 @@ internal sealed class Conference : IRoomRules
         else _people.Forget(person.Name);
     }
 
-    private RoomDecision Do(ConferenceCommand.Do act)
+    /// <summary>A rejection is stored once, although its figures change with each try.</summary>
+    private RoomDecision Assign(ConferenceCommand.Assign assign)
     {
-        var (who, whom) = (Of(act.User), Of(act.Whom.Length > 0 ? act.Whom : act.User));
-        if (who.Standing != PersonStanding.Here && !Leads(act)) return Refuse(RoomRefusal.NotInRoom);
-        var isHimself = whom.Name == who.Name;
-        var isAllowed = act.Act switch
-        {
-            ConferenceAct.Mute or ConferenceAct.Unhand => isHimself || Leads(act),
-            ConferenceAct.Unmute or ConferenceAct.Hand or ConferenceAct.Send => isHimself,
-            ConferenceAct.Remove or ConferenceAct.Unhost when whom.IsAdmin => act.IsAdmin,
-            _ => Leads(act),
-        };
-        if (!isAllowed) return Refuse(RoomRefusal.NotHost);
-        var isHere = whom.Standing == PersonStanding.Here;
-        var (refusal, isNews) = act.Act switch
-        {
-            ConferenceAct.Start => (RoomRefusal.None, !_isStarted),
-            ConferenceAct.End or ConferenceAct.RevokeLinks => (RoomRefusal.None, true),
-            ConferenceAct.Lock => (RoomRefusal.None, !_isLocked),
-            ConferenceAct.Unlock => (RoomRefusal.None, _isLocked),
-            ConferenceAct.Pin => (RoomRefusal.None, !_isPinned),
-            ConferenceAct.Unpin => (RoomRefusal.None, _isPinned),
-            ConferenceAct.Admit => (whom.Standing is PersonStanding.Waiting or PersonStanding.Removed ? RoomRefusal.None : RoomRefusal.NobodyThere, true),
-            ConferenceAct.Invite => (RoomRefusal.None, whom.Standing != PersonStanding.Here && !whom.IsHost),
-            ConferenceAct.Remove or ConferenceAct.Unhost when whom.IsHost && _people.All.Count(p => p.IsHost) == 1 => (RoomRefusal.LastHost, false),
-            ConferenceAct.Remove => (whom.Standing is PersonStanding.None or PersonStanding.Removed ? RoomRefusal.NobodyThere : RoomRefusal.None, true),
-            ConferenceAct.Host when whom.IsGuest => (RoomRefusal.NotAllowed, false),
-            ConferenceAct.Host => (whom.Standing is PersonStanding.None or PersonStanding.Removed ? RoomRefusal.NobodyThere : RoomRefusal.None, !whom.IsHost),
-            ConferenceAct.Unhost => (whom.Standing == PersonStanding.None ? RoomRefusal.NobodyThere : RoomRefusal.None, whom.IsHost),
-            _ when !isHere => (isHimself ? RoomRefusal.NotInRoom : RoomRefusal.NobodyThere, false),
-            ConferenceAct.Mute => (RoomRefusal.None, !whom.IsMuted),
-            ConferenceAct.Unmute => (RoomRefusal.None, whom.IsMuted),
-            ConferenceAct.Hand => (RoomRefusal.None, !whom.HasHandUp),
-            ConferenceAct.Unhand => (RoomRefusal.None, whom.HasHandUp),
-            // News also where it names the same as before: it may come by a new connection, which the others must ask for.
-            ConferenceAct.Send => ((act.Sends & ~_plan.Media) == 0 ? RoomRefusal.None : RoomRefusal.MediaNotAllowed, act.Sends != MediaKinds.None || whom.Sends != MediaKinds.None),
-            _ => throw new System.Diagnostics.UnreachableException($"No rule for {act}."),
-        };
-        if (refusal != RoomRefusal.None || !isNews) return new(null, refusal);
-        var concernsAll = act.Act is ConferenceAct.Start or ConferenceAct.End or ConferenceAct.Lock or ConferenceAct.Unlock
-            or ConferenceAct.Pin or ConferenceAct.Unpin or ConferenceAct.RevokeLinks;
-        return new(new ConferenceEvent.Did(act.User, act.Act, concernsAll ? "" : whom.Name, act.Sends));
+        var (user, zone, server) = (assign.User, assign.Zone, assign.Server);
+        if (!_media.HasRelays) return default;
+        if (user.Length == 0) return server.Life == _media.Life ? null : new ConferenceEvent.Assigned("", "", server);
+        var person = Of(user);
+        var isKnown = person.Server?.Life == server.Life && (!person.NeedsServer || server.Reason.Length == 0);
+        return person.Standing != PersonStanding.Here || isKnown
+            ? null
+            : new ConferenceEvent.Assigned(user, zone, server) { IsMove = person.Server is not null };
     }
 
     private void Apply(ConferenceEvent.Did did, long seq)
@@ -328,7 +339,7 @@ internal sealed class Conference : IRoomRules
         switch (did.Act)
         {
             case ConferenceAct.Start:
-                _isStarted = true;
+                IsStarted = true;
                 break;
             case ConferenceAct.End:
                 _hasEnded = true;
@@ -340,7 +351,7 @@ internal sealed class Conference : IRoomRules
                 }
                 break;
             case ConferenceAct.Lock or ConferenceAct.Unlock:
-                _isLocked = did.Act == ConferenceAct.Lock;
+                IsLocked = did.Act == ConferenceAct.Lock;
                 break;
             case ConferenceAct.Pin or ConferenceAct.Unpin:
                 _isPinned = did.Act == ConferenceAct.Pin;
@@ -358,17 +369,8 @@ internal sealed class Conference : IRoomRules
             case ConferenceAct.Remove:
                 _people.Set(whom.As(PersonStanding.Removed, seq));
                 break;
-            case ConferenceAct.Host or ConferenceAct.Unhost:
-                _people.Set(whom with { IsHost = did.Act == ConferenceAct.Host });
-                break;
-            case ConferenceAct.Mute or ConferenceAct.Unmute:
-                _people.Set(whom with { IsMuted = did.Act == ConferenceAct.Mute });
-                break;
-            case ConferenceAct.Hand or ConferenceAct.Unhand:
-                _people.Set(whom with { HasHandUp = did.Act == ConferenceAct.Hand });
-                break;
-            case ConferenceAct.Send:
-                _people.Set(whom with { Sends = did.Sends });
+            default:
+                _people.Set(whom.After(did, _plan));
                 break;
         }
     }

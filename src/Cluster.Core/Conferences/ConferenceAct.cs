@@ -53,4 +53,10 @@ public enum ConferenceAct
 
     /// <summary>A host makes all guest links that exist invalid. Guests who are in the conference stay.</summary>
     RevokeLinks,
+
+    /// <summary>In a webinar, a host brings a participant with a raised hand on stage, where they can send.</summary>
+    Stage,
+
+    /// <summary>In a webinar, a participant returns to the audience, or a host sends them back. Their media stop.</summary>
+    Unstage,
 }

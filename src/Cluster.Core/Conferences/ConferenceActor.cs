@@ -21,11 +21,13 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     private readonly Conference _conference;
     private readonly ConferenceMedia? _media;
     private readonly Attendance _attendance = new();
+    private readonly ParticipantServers _servers;
     private readonly TimeProvider _time;
     private TimeSpan _wantedAt;
     private TimeSpan _chooseAgainAt;
     private TimeSpan _refusedPause = RefusedPause;
     private string? _cameBy;
+    private MediaLeaves? _move;
     private bool _isChoosing;
     private bool _isSure; // That the store has the same node. The answer to a choice may have been lost with the former owner.
 
@@ -35,7 +37,11 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     }
 
     private ConferenceActor(string room, RoomOwnerSetup setup, ConferenceMedia? media, Conference conference)
-        : base(room, setup, conference) => (_name, _conference, _media, _time) = (ConferenceKey.NameOf(room), conference, media, setup.Entities.Time);
+        : base(room, setup, conference)
+    {
+        (_name, _conference, _media, _time) = (ConferenceKey.NameOf(room), conference, media, setup.Entities.Time);
+        _servers = new ParticipantServers(_name, conference);
+    }
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -54,22 +60,36 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
             case Look:
                 var attended = _conference.Attended.Union(_attendance.StillConnected(_conference.JoinedSeq));
                 foreach (var user in _attendance.Lost(attended, Now)) Act(new ConferenceCommand.Lose(user));
-                SeeToMedia();
-                return;
+                break;
             case MediaLeaves leaves:
-                if (leaves.Life != _conference.Media.Life) return;
-                if (leaves.IsLost)
-                {
-                    // Told also where the same node gets it again: connections begin anew by that.
-                    Act(new ConferenceCommand.Place(MediaPlace.None));
-                    _chooseAgainAt = Now;
-                    SeeToMedia();
-                }
-                else Choose(places => places.MoveAsync(_name, leaves.To.Length > 0 ? leaves.To : null));
-                return;
+                Take(leaves);
+                break;
+            case ServerWanted wanted:
+                _servers.Want(wanted.User, wanted.Zone, Now);
+                break;
+            case RelayFailed failed:
+                _servers.Fail(failed);
+                break;
             case Chosen chosen:
                 Take(chosen);
+                if (_conference.Media is { Life: not 0, HasRelays: true } && _conference.People.NeedingServer > 0) break;
                 return;
+            case Answered(var request, var assignment):
+                _isChoosing = false;
+                foreach (var command in _servers.Take(request, assignment)) Act(command);
+                break;
+            default:
+                Attend(message, sender);
+                base.Serve(message, sender);
+                break;
+        }
+        SeeToMedia();
+    }
+
+    private void Attend(object message, IActorRef sender)
+    {
+        switch (message)
+        {
             case EntitySubscribe listen:
                 foreach (var user in listen.Attending.Concat(listen.Watching)) _attendance.Heard(user, Now);
                 foreach (var user in listen.Attending) _attendance.Connected(user, _conference.JoinedSeq(user));
@@ -80,23 +100,59 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 if (_conference.Members == 0) _cameBy = (sender.Path.Address.HasLocalScope ? Cluster.Get(Context.System).SelfAddress : sender.Path.Address).ToString();
                 break;
         }
-        base.Serve(message, sender);
-        SeeToMedia();
     }
 
-    private PlacementRequest Request => new(_name, _conference.Expected) { CameBy = _cameBy, HasCameras = _conference.HasCameras };
+    private PlacementRequest Request => new(_name, _conference.Plan.Expected > 0 ? _conference.Plan.Expected : null)
+    {
+        CameBy = _cameBy,
+        HasCameras = _conference.Plan.Media.HasFlag(MediaKinds.Camera),
+        IsWebinar = _conference.Plan.IsWebinar,
+    };
+
+    /// <summary>A conference on several servers moves only the participants of that one, unless an operator moves all.</summary>
+    private void Take(MediaLeaves leaves)
+    {
+        if (_conference.IsSpread && leaves.To.Length == 0)
+        {
+            foreach (var command in _servers.Leave(leaves)) Act(command);
+        }
+        else if (leaves.Life == _conference.Media.Life && leaves.IsLost)
+        {
+            // Told also where the same node gets it again, so that the clients reconnect.
+            Act(new ConferenceCommand.Place(MediaPlace.None));
+            _chooseAgainAt = Now;
+        }
+        else if (leaves.Life == _conference.Media.Life)
+        {
+            _move = leaves;
+        }
+    }
 
     /// <summary>Chooses a node where people are here and the conference has none that lives; gives it back once nobody was here for a while.</summary>
     private void SeeToMedia()
     {
         if (_media is not { } media || _isChoosing) return;
         var life = _conference.Media.Life;
-        if (_conference.WantsMedia)
+        var move = _move;
+        _move = null;
+        if (_conference.WantsMedia) _wantedAt = Now;
+        if (move?.Life == life)
         {
-            _wantedAt = Now;
-            if (Now >= _chooseAgainAt && (!_isSure || !media.IsThere(life))) Choose(places => places.PlaceAsync(Request));
+            Choose(places => places.MoveAsync(_name, move.To.Length > 0 ? move.To : null));
         }
-        else if (life != 0 && (_conference.HasEnded || Now - _wantedAt > EmptyFor)) Choose(places => ReleaseAsync(places, life));
+        else if (!_conference.WantsMedia)
+        {
+            if (life != 0 && (_conference.HasEnded || Now - _wantedAt > EmptyFor)) Choose(places => ReleaseAsync(places, life));
+        }
+        else if (Now >= _chooseAgainAt && !_conference.IsSpread && (!_isSure || !media.IsThere(life)))
+        {
+            Choose(places => places.PlaceAsync(Request));
+        }
+        else if (Now >= _chooseAgainAt && _conference.Media.HasRelays && _servers.RequestIfDue(Now, media.IsThere) is { } request)
+        {
+            _isChoosing = true;
+            media.Places.AssignAsync(request).PipeTo(Self, Self, assignment => new Answered(request, assignment), _ => new Chosen(null));
+        }
     }
 
     private async Task<PlacementDecision> ReleaseAsync(IMediaRooms places, long life)
@@ -122,9 +178,10 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 break;
             case { Node: { } node } decision:
                 _refusedPause = RefusedPause;
-                Act(new ConferenceCommand.Place(new MediaPlace(node, decision.IncarnationId, decision.Reason)));
+                Act(new ConferenceCommand.Place(new MediaPlace(node, decision.IncarnationId, decision.Reason) { HasRelays = decision.HasRelays }));
                 break;
             case { Reason: Released }:
+                _servers.Reset();
                 Act(new ConferenceCommand.Place(MediaPlace.None));
                 break;
             case var refused when !_media!.IsThere(_conference.Media.Life): // Else it is a move that found no better one.
@@ -139,6 +196,8 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
 
     /// <param name="Decision">Null: the store did not answer.</param>
     private sealed record Chosen(PlacementDecision? Decision) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
+
+    private sealed record Answered(AssignmentRequest Request, Assignment Assignment) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
 
     private sealed class Look : INoSerializationVerificationNeeded, IDeadLetterSuppression
     {

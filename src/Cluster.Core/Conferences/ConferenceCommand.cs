@@ -17,6 +17,8 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
 
         public override RoomEffects Effects => RoomEffects.Create | RoomEffects.Read;
 
+        public override string? Capability => Plan.IsWebinar ? ConferenceWire.Stages : null;
+
         public override Rejection? Validate(RoomKind kind) => Plan.Fault() is { } fault ? Rejection.Invalid("plan", fault) : null;
     }
 
@@ -45,7 +47,7 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
         {
             ConferenceAct.Invite => RoomEffects.Invite,
             ConferenceAct.Unmute or ConferenceAct.Hand or ConferenceAct.Send => RoomEffects.None,
-            ConferenceAct.Mute or ConferenceAct.Unhand when Whom.Length == 0 || Whom == User => RoomEffects.None,
+            ConferenceAct.Mute or ConferenceAct.Unhand or ConferenceAct.Unstage when Whom.Length == 0 || Whom == User => RoomEffects.None,
             _ => RoomEffects.Moderate,
         };
 
@@ -53,6 +55,7 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
         {
             ConferenceAct.Invite => ConferenceWire.Capability,
             ConferenceAct.RevokeLinks => ConferenceWire.Guests,
+            ConferenceAct.Stage or ConferenceAct.Unstage => ConferenceWire.Stages,
             _ => null,
         };
 
@@ -67,6 +70,12 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
     {
         /// <inheritdoc />
         public override uint Mark => MarkOf("place");
+    }
+
+    /// <summary>As <see cref="ConferenceEvent.Assigned"/>. Never from outside.</summary>
+    public sealed record Assign(string User, string Zone, MediaPlace Server) : ConferenceCommand(User)
+    {
+        public override uint Mark => MarkOf("assign");
     }
 
     /// <summary>No node holds a connection of the user any more. Never from outside.</summary>

@@ -35,6 +35,12 @@ public enum ConferenceEntryKind
 
     /// <summary>The user was erased, and their id has lost the rights that it still had in the conference.</summary>
     Erased,
+
+    /// <summary>
+    /// With relays: the user's audio and video go over <see cref="ConferenceEntry.Node"/> from now on. Without a user, that node is
+    /// the conference's new home server.
+    /// </summary>
+    Assigned,
 }
 
 /// <summary>An event in a conference.</summary>
@@ -56,7 +62,7 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
     /// <summary>With <see cref="ConferenceAct.Send"/>: what the user sends from now on.</summary>
     public MediaKinds Sends { get; init; }
 
-    /// <summary>With <see cref="ConferenceEntryKind.Placed"/>: name of the node; empty for none.</summary>
+    /// <summary>With <see cref="ConferenceEntryKind.Placed"/> and <see cref="ConferenceEntryKind.Assigned"/>: the node; empty for none.</summary>
     public string Node { get; init; } = "";
 
     /// <summary>The application's type of a message; empty for none.</summary>
@@ -86,6 +92,7 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
             DeletedEvent deleted => entry with { Of = deleted.Of },
             ConferenceEvent.Did did => entry with { Act = did.Act, Whom = did.Whom, Sends = did.Sends },
             ConferenceEvent.Placed(var media) => entry with { Node = media.Node, Text = media.Reason },
+            ConferenceEvent.Assigned { Server: var server } => entry with { Node = server.Node, Text = server.Reason },
             _ => entry,
         };
     }
@@ -101,6 +108,7 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
         ErasedEvent => ConferenceEntryKind.Erased,
         ConferenceEvent.Waits => ConferenceEntryKind.Waits,
         ConferenceEvent.Placed => ConferenceEntryKind.Placed,
+        ConferenceEvent.Assigned => ConferenceEntryKind.Assigned,
         _ => ConferenceEntryKind.Did,
     };
 }

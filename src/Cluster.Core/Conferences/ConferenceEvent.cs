@@ -37,6 +37,23 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
             new(RoomEntryKind.Did) { OwnFields = json => ConferenceJson.WritePlace(json, Media) };
     }
 
+    /// <summary>In a conference with relays, one participant's audio and video go over a node, or over none.</summary>
+    /// <param name="User">The participant. If empty, the conference has another home server, which moves nobody.</param>
+    /// <param name="Zone">Where the participant is.</param>
+    /// <param name="Server">The node, or the reason why there is none.</param>
+    public sealed record Assigned(string User, string Zone, MediaPlace Server) : ConferenceEvent(User)
+    {
+        /// <summary>The participant was assigned before, so their client must reconnect its media.</summary>
+        public bool IsMove { get; init; }
+
+        public override string Kind => "assigned";
+
+        public override int TextLength => Zone.Length + Server.Node.Length + Server.Reason.Length;
+
+        public override EventFacts Describe() =>
+            new(RoomEntryKind.Did) { OwnFields = json => ConferenceJson.WritePlace(json, Server) };
+    }
+
     /// <summary>The user did something.</summary>
     /// <param name="User">Who.</param>
     /// <param name="Act">What.</param>
@@ -44,6 +61,9 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
     /// <param name="Sends">With <see cref="ConferenceAct.Send"/>.</param>
     public sealed record Did(string User, ConferenceAct Act, string Whom, MediaKinds Sends) : ConferenceEvent(User)
     {
+        /// <summary>In a webinar: whether the participants see <see cref="Whom"/> by name after it; null if that cannot change.</summary>
+        public bool? IsListed { get; init; }
+
         public override string Kind => "did";
 
         public override int TextLength => Whom.Length;
@@ -56,7 +76,9 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
         {
             Act = Act,
             Whom = Whom,
-            OwnFields = Act == ConferenceAct.Send ? json => ConferenceJson.WriteMedia(json, Sends) : null,
+            OwnFields = Act == ConferenceAct.Send ? json => ConferenceJson.WriteMedia(json, Sends)
+                : IsListed is { } isListed ? json => json.WriteBoolean("listed", isListed)
+                : null,
         };
     }
 }

@@ -12,6 +12,7 @@ internal static class ConferenceJson
         if (plan.Expected > 0) json.WriteNumber("expected", plan.Expected);
         json.WriteNumber("peopleMax", plan.PeopleMax);
         json.WriteBoolean("lobby", plan.HasLobby);
+        if (plan.IsWebinar) json.WriteBoolean("webinar", true);
         WriteMedia(json, plan.Media);
     }
 

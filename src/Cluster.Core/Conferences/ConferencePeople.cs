@@ -5,9 +5,23 @@ internal sealed class ConferencePeople
 {
     private readonly Dictionary<string, Person> _people = new(StringComparer.Ordinal);
 
+    /// <summary>How many participants each media server has, by its node incarnation.</summary>
+    private readonly Dictionary<long, int> _servers = [];
+
     public int Here { get; private set; }
 
     public int Waiting { get; private set; }
+
+    /// <summary>How many have <see cref="Person.NeedsServer"/>.</summary>
+    public int NeedingServer { get; private set; }
+
+    /// <summary>Grows whenever a participant with a zone comes, goes, or changes what they send.</summary>
+    public long MediaChanges { get; private set; }
+
+    /// <summary>The node incarnations to which participants are assigned.</summary>
+    public IReadOnlyCollection<long> Servers => _servers.Keys;
+
+    public int CountOn(long server) => _servers.GetValueOrDefault(server);
 
     public IEnumerable<Person> All => _people.Values;
 
@@ -29,7 +43,9 @@ internal sealed class ConferencePeople
     public void Set(Person person)
     {
         if (!_people.ContainsKey(person.Name) && _people.Count >= Conference.KnownMax) ForgetOne();
-        Count(Find(person.Name), -1);
+        var former = Find(person.Name);
+        if ((former?.Zone, former?.Sends) != (person.Zone, person.Sends) && (former?.Zone ?? person.Zone) is not null) MediaChanges++;
+        Count(former, -1);
         _people[person.Name] = person;
         Count(person, +1);
     }
@@ -43,13 +59,17 @@ internal sealed class ConferencePeople
     public void Clear()
     {
         _people.Clear();
-        Here = Waiting = 0;
+        _servers.Clear();
+        Here = Waiting = NeedingServer = 0;
     }
 
     private void Count(Person? person, int by)
     {
         if (person?.Standing == PersonStanding.Here) Here += by;
         if (person?.Standing == PersonStanding.Waiting) Waiting += by;
+        if (person?.Zone is null) return;
+        if (person.NeedsServer) NeedingServer += by;
+        if (person.Server is { Life: not 0 and var life } && (_servers[life] = CountOn(life) + by) == 0) _servers.Remove(life);
     }
 
     /// <summary>At most 2,100 are here or wait, so there is always one. Guests go first, and a host last.</summary>

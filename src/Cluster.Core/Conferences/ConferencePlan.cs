@@ -15,6 +15,9 @@ public sealed record ConferencePlan
     /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
     public bool HasLobby { get; init; }
 
+    /// <summary>Whether only hosts and those whom they bring on stage can send. Everybody else is the audience.</summary>
+    public bool IsWebinar { get; init; }
+
     /// <summary>The maximum number of simultaneous participants, 1 to 1,000.</summary>
     public int PeopleMax { get; init; } = Conference.PeopleMax;
 

@@ -19,7 +19,7 @@ public sealed record ConferenceView(
         state.Plan,
         state.IsLocked,
         state.HasEnded,
-        [.. state.People.Where(p => p.Standing == PersonStanding.Here).Select(p => new ConferencePerson(p.Name, p.IsHost, p.IsMuted, p.HasHandUp, p.Sends))],
+        [.. state.People.Where(p => p.Standing == PersonStanding.Here).Select(p => ConferencePerson.Of(p, state))],
         [.. state.People.Where(p => p.Standing == PersonStanding.Waiting).Select(p => p.Name)],
         [.. state.People.Where(p => p.IsHost).Select(p => p.Name)])
     { IsPinned = state.IsPinned };
@@ -31,4 +31,11 @@ public sealed record ConferenceView(
 /// <param name="IsMuted">Whether the participant is muted.</param>
 /// <param name="HasHandUp">Whether the participant has raised their hand.</param>
 /// <param name="Sends">The media that the participant reports sending.</param>
-public sealed record ConferencePerson(string Name, bool IsHost, bool IsMuted, bool HasHandUp, MediaKinds Sends);
+public sealed record ConferencePerson(string Name, bool IsHost, bool IsMuted, bool HasHandUp, MediaKinds Sends)
+{
+    /// <summary>Whether the participant is in the audience of a webinar, and cannot send.</summary>
+    public bool IsInAudience { get; init; }
+
+    internal static ConferencePerson Of(Person person, ConferenceState state) =>
+        new(person.Name, person.IsHost, person.IsMuted, person.HasHandUp, person.Sends) { IsInAudience = !Webinar.MaySend(state.Plan, person) };
+}

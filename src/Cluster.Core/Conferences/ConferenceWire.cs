@@ -14,6 +14,9 @@ internal sealed class ConferenceWire : IRoomCodec
     /// <summary>A node sends guests through the lobby, and knows revoked links.</summary>
     public const string Guests = "actorcluster:guests";
 
+    /// <summary>A node knows webinars, and participants who are assigned to media servers.</summary>
+    public const string Stages = "actorcluster:stages";
+
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<ConferenceCommand.Schedule>(
@@ -33,25 +36,41 @@ internal sealed class ConferenceWire : IRoomCodec
             "conference.scheduled.v1",
             scheduled => new() { Plan = ToWire(scheduled.Plan).ToByteString() },
             wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan))));
-        codecs.Event<ConferenceEvent.Waits>("conference.waits.v1", waits => new() { Off = waits.IsGuest }, wire => new(wire.User) { IsGuest = wire.Off });
+        codecs.Event<ConferenceEvent.Waits>(
+            "conference.waits.v1",
+            waits => new() { Off = waits.IsGuest, Audience = waits.IsOfAudience },
+            wire => new(wire.User) { IsGuest = wire.Off, IsOfAudience = wire.Audience });
         codecs.Event<ConferenceEvent.Did>(
             "conference.did.v1",
-            did => new() { Deed = ToWire(did.Act, did.Whom, did.Sends).ToByteString() },
+            did => new() { Deed = ToWire(did).ToByteString() },
             wire => ReadEvent(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed)));
         codecs.Event<ConferenceEvent.Placed>(
             "conference.placed.v1",
             placed => new() { Place = ToWire(placed.Media).ToByteString() },
             wire => new(From(Wire.Place.Parser.ParseFrom(wire.Place))));
+        codecs.Event<ConferenceEvent.Assigned>(
+            "conference.assigned.v1",
+            to => new() { Place = ToWire(to.Server).ToByteString(), Title = to.Zone, Off = to.IsMove, Audience = to.IsOfAudience },
+            wire => new(wire.User, wire.Title, From(Wire.Place.Parser.ParseFrom(wire.Place))) { IsMove = wire.Off, IsOfAudience = wire.Audience });
         codecs.State(RoomWire.UnnamedState, state => ToWire(state).ToByteString(), bytes => From(Wire.State.Parser.ParseFrom(bytes)));
     }
 
     private static ConferenceCommand.Do ReadCommand(string user, Wire.Deed deed) => new(user, ActOf(deed), deed.Whom, (MediaKinds)deed.Sends);
 
-    private static ConferenceEvent.Did ReadEvent(string user, Wire.Deed deed) => new(user, ActOf(deed), deed.Whom, (MediaKinds)deed.Sends);
+    private static ConferenceEvent.Did ReadEvent(string user, Wire.Deed deed) =>
+        new(user, ActOf(deed), deed.Whom, (MediaKinds)deed.Sends) { IsListed = deed.HasIsListed ? deed.IsListed : null };
+
+    private static Wire.Deed ToWire(ConferenceEvent.Did did)
+    {
+        var wire = ToWire(did.Act, did.Whom, did.Sends);
+        if (did.IsListed is { } isListed) wire.IsListed = isListed;
+        return wire;
+    }
 
     private static Wire.Plan ToWire(ConferencePlan plan)
     {
         var wire = new Wire.Plan { Expected = plan.Expected, Media = (int)plan.Media, HasLobby = plan.HasLobby, PeopleMax = plan.PeopleMax };
+        wire.IsWebinar = plan.IsWebinar;
         if (plan.Starts is { } starts) wire.StartsUnixMs = starts.ToUnixTimeMilliseconds();
         return wire;
     }
@@ -63,6 +82,7 @@ internal sealed class ConferenceWire : IRoomCodec
         Media = (MediaKinds)wire.Media,
         HasLobby = wire.HasLobby,
         PeopleMax = wire.PeopleMax,
+        IsWebinar = wire.IsWebinar,
     };
 
     private static Wire.Deed ToWire(ConferenceAct act, string whom, MediaKinds sends) => new() { Act = (int)act, Whom = whom, Sends = (int)sends };
@@ -71,15 +91,19 @@ internal sealed class ConferenceWire : IRoomCodec
     private static ConferenceAct ActOf(Wire.Deed deed) =>
         Enum.IsDefined((ConferenceAct)deed.Act) ? (ConferenceAct)deed.Act : throw new InvalidDataException($"A conference knows no act {deed.Act}; update this node.");
 
-    private static Wire.Place ToWire(MediaPlace media) => new() { Node = media.Node, Life = media.Life, Reason = media.Reason };
+    private static Wire.Place ToWire(MediaPlace media) =>
+        new() { Node = media.Node, Life = media.Life, Reason = media.Reason, HasRelays = media.HasRelays };
 
-    private static MediaPlace From(Wire.Place? wire) => wire is null || wire.Life == 0 && wire.Reason.Length == 0 ? MediaPlace.None : new MediaPlace(wire.Node, wire.Life, wire.Reason);
+    private static MediaPlace From(Wire.Place? wire) => wire is null or { Life: 0, Reason: "" }
+        ? MediaPlace.None
+        : new MediaPlace(wire.Node, wire.Life, wire.Reason) { HasRelays = wire.HasRelays };
 
     private static Wire.State ToWire(ConferenceState state)
     {
         var wire = new Wire.State { MadeBy = state.MadeBy, Plan = ToWire(state.Plan), IsStarted = state.IsStarted, IsLocked = state.IsLocked, HasEnded = state.HasEnded, Media = ToWire(state.Media), IsPinned = state.IsPinned };
         wire.MeetingFrom = state.MeetingFrom;
         wire.LinkGeneration = state.LinkGeneration;
+        wire.Next = state.Next;
         foreach (var person in state.People)
         {
             wire.People.Add(new Wire.State.Types.Person
@@ -99,7 +123,10 @@ internal sealed class ConferenceWire : IRoomCodec
                 ReadsAfterEnd = person.ReadsAfterEnd,
                 IsGuest = person.IsGuest,
                 IsInvited = person.IsInvited,
+                IsOnStage = person.IsOnStage,
+                Server = person.Server is { } server ? ToWire(server) : null,
             });
+            if (person.Zone is { } zone) wire.People[^1].Zone = zone;
         }
         return wire;
     }
@@ -112,7 +139,7 @@ internal sealed class ConferenceWire : IRoomCodec
         wire.HasEnded,
         [.. wire.People.Select(From)],
         From(wire.Media))
-    { IsPinned = wire.IsPinned, MeetingFrom = wire.MeetingFrom, LinkGeneration = wire.LinkGeneration };
+    { IsPinned = wire.IsPinned, MeetingFrom = wire.MeetingFrom, LinkGeneration = wire.LinkGeneration, Next = wire.Next };
 
     private static Person From(Wire.State.Types.Person wire) =>
         new(wire.Name, (PersonStanding)wire.Standing, wire.Since, wire.IsHost, wire.IsMuted, wire.HasHandUp, (MediaKinds)wire.Sends, wire.IsAttended)
@@ -124,5 +151,8 @@ internal sealed class ConferenceWire : IRoomCodec
             ReadsAfterEnd = wire.ReadsAfterEnd,
             IsGuest = wire.IsGuest,
             IsInvited = wire.IsInvited,
+            IsOnStage = wire.IsOnStage,
+            Zone = wire.HasZone ? wire.Zone : null,
+            Server = wire.Server is { } server ? From(server) : null,
         };
 }

@@ -21,7 +21,8 @@ namespace ActorCluster.Conferences;
 internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Action<IEntityMessage> tell)
     : RoomKindFeature(node, rooms, ConferenceRegion.TypeName)
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("placement", 1, store => PlacementSchema.Statements(store))];
+    public static readonly IReadOnlyList<Migration> Tables =
+        [new("placement", 1, store => PlacementSchema.Statements(store)), new("placement", 2, store => PlacementSchema.ForRelays(store))];
 
     private volatile MediaKeeper? _media;
 
@@ -56,7 +57,9 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
     private void ServeMedia(NodeContext context, MembershipAgent membership, IMediaServer server, IMediaRooms places)
     {
         var log = context.Services.GetRequiredService<ILogger<MediaKeeper>>();
-        var keeper = _media = new MediaKeeper(server, places, Rooms.Host, tell, membership.Self.Id, () => membership.Snapshot.Find(membership.Self.Id)?.FreeBy, log);
+        var peers = new RelayPeers(Node, membership.Self.Id, tell, log);
+        var keeper = _media = new MediaKeeper(server, places, Rooms.Host, tell, peers, () => membership.Snapshot.Find(membership.Self.Id)?.FreeBy, log);
+        MediaMetrics.Show(Node.Meters, keeper, server);
         context.System.ActorOf(Props.Create(() => new MediaKeeperActor(keeper)), MediaKeeperActor.Name);
         CoordinatedShutdown.Get(context.System).AddTask(CoordinatedShutdown.PhaseServiceStop, "actorcluster-media-stop", async () =>
         {

@@ -14,11 +14,12 @@ internal static class MediaCallWire
         WireType.Of<MediaLeaves, Wire.MediaLeaves>(
             "media.leaves.v1", Wire.MediaLeaves.Parser, l => new Wire.MediaLeaves { Room = l.Key, Life = l.Life, IsLost = l.IsLost, To = l.To },
             l => new MediaLeaves(l.Room, l.Life, l.IsLost) { To = l.To }),
+        .. RelayWire.Types,
     ];
 
     private static Wire.MediaCall ToWire(MediaCall call)
     {
-        var wire = new Wire.MediaCall { Conference = call.Conference, Person = call.Person, Joined = call.Joined };
+        var wire = new Wire.MediaCall { Conference = call.Conference, Person = call.Person, Joined = call.Joined, Head = call.Head };
         switch (call.Request)
         {
             case MediaRequest.Publish publish:
@@ -52,7 +53,8 @@ internal static class MediaCallWire
         Wire.MediaCall.Types.Kind.Candidates => new MediaRequest.Candidates((MediaWay)wire.Way, [.. wire.Candidates]),
         Wire.MediaCall.Types.Kind.Stop => new MediaRequest.Stop(),
         _ => throw new InvalidDataException($"A media server knows no request {wire.Kind}; update this node."),
-    });
+    })
+    { Head = wire.Head };
 
     private static Wire.MediaReply ToWire(MediaReply reply) => new()
     {
@@ -71,7 +73,7 @@ internal static class MediaCallWire
         Text = wire.Text,
     };
 
-    private static Wire.MediaStream ToWire(MediaStream stream) => new() { Person = stream.Person, Kind = (int)stream.Kind };
+    public static Wire.MediaStream ToWire(MediaStream stream) => new() { Person = stream.Person, Kind = (int)stream.Kind };
 
-    private static MediaStream From(Wire.MediaStream wire) => new(wire.Person, (MediaKind)wire.Kind);
+    public static MediaStream From(Wire.MediaStream wire) => new(wire.Person, (MediaKind)wire.Kind);
 }

@@ -28,6 +28,8 @@ internal sealed class MediaKeeper : IAsyncDisposable
     private readonly IMediaRooms _places;
     private readonly Action<IEntityMessage> _tell;
     private readonly long _life;
+    private readonly IRelayPeers _peers;
+    private readonly IRoomHost _host;
     private readonly Func<DateTimeOffset?> _emptyBy;
     private readonly ILogger _log;
     private readonly RoomCalls _calls;
@@ -40,13 +42,32 @@ internal sealed class MediaKeeper : IAsyncDisposable
     /// <param name="places">Where conferences are.</param>
     /// <param name="host">By which conferences are followed.</param>
     /// <param name="tell">Sends a message to a conference.</param>
-    /// <param name="life">Of this node.</param>
+    /// <param name="peers">This node, and the media servers of others.</param>
     /// <param name="emptyBy">When this node should carry none any more; null: it does not drain.</param>
     /// <param name="log">For the operator.</param>
-    public MediaKeeper(IMediaServer server, IMediaRooms places, IRoomHost host, Action<IEntityMessage> tell, long life, Func<DateTimeOffset?> emptyBy, ILogger log)
+    public MediaKeeper(IMediaServer server, IMediaRooms places, IRoomHost host, Action<IEntityMessage> tell, IRelayPeers peers, Func<DateTimeOffset?> emptyBy, ILogger log)
     {
-        (_server, _places, _tell, _life, _emptyBy, _log, _calls) = (server, places, tell, life, emptyBy, log, new RoomCalls(host));
+        (_server, _places, _tell, _life, _emptyBy, _log, _calls) = (server, places, tell, peers.Self, emptyBy, log, new RoomCalls(host));
+        _peers = peers;
+        _host = host;
         _reporting = Task.Run(ReportAsync);
+    }
+
+    public IEnumerable<KeptRoom> OpenRooms => _rooms.Values.Where(room => room.Opened.IsCompletedSuccessfully);
+
+    /// <summary>What another server asks; never throws. Only a participant opens a room.</summary>
+    public async Task<RelayReply> CallAsync(RelayCall call)
+    {
+        try
+        {
+            return _rooms.GetValueOrDefault(call.Conference) is { Opened.IsCompletedSuccessfully: true } room
+                ? await room.CallAsync(call).ConfigureAwait(false)
+                : new RelayReply([], MediaFailure.NotThere);
+        }
+        catch (MediaException failure)
+        {
+            return new RelayReply([], failure.Kind, failure.Message);
+        }
     }
 
     /// <summary>What a person asks; never throws.</summary>
@@ -84,7 +105,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
         lock (_rooms)
         {
             if (_rooms.TryGetValue(conference, out var known)) return known;
-            var room = _rooms[conference] = new KeptRoom(conference, _life, _server, _calls);
+            var room = _rooms[conference] = new KeptRoom(conference, _server, _calls, _peers);
             _ = ForgetAsync(conference, room);
             return room;
         }
@@ -107,7 +128,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
     /// <summary>Tells the store how the server is, at once when that changes or a drain's time is over, and conferences that they should leave.</summary>
     private async Task ReportAsync()
     {
-        var (said, hadTime, at) = ((MediaServerState?)null, false, 0L);
+        var (said, at) = (((MediaServerState, bool, bool)?)null, 0L);
         while (!_stop.IsCancellationRequested)
         {
             try
@@ -115,12 +136,16 @@ internal sealed class MediaKeeper : IAsyncDisposable
                 var emptyBy = _emptyBy();
                 var state = !_server.Status.IsHealthy || Stopwatch.GetElapsedTime(Volatile.Read(ref _crashedAt)) < AvoidedFor ? MediaServerState.None : _isLeaving || emptyBy is not null ? MediaServerState.Drains : MediaServerState.Serves;
                 var hasTime = !_isLeaving && state != MediaServerState.None && !(emptyBy <= DateTimeOffset.UtcNow);
-                if (state != said || hasTime != hadTime || Stopwatch.GetElapsedTime(at) >= ReportEvery)
+                var hasRelays = _server is IRelayServer { HasRelays: true } && _host.MemberWithout(ConferenceWire.Stages) is null;
+                if ((state, hasTime, hasRelays) != said || Stopwatch.GetElapsedTime(at) >= ReportEvery)
                 {
                     var uses = _rooms.Where(r => r.Value.Opened.IsCompletedSuccessfully).ToDictionary(r => r.Key, r => r.Value.Use, StringComparer.Ordinal);
                     var staying = _rooms.Where(r => hasTime && r.Value.IsPinned).Select(r => r.Key).ToHashSet(StringComparer.Ordinal);
-                    foreach (var conference in await _places.ReportAsync(new MediaReport(_life, state, uses) { Staying = staying }).ConfigureAwait(false)) _tell(new MediaLeaves(ConferenceKey.Of(conference), _life, state == MediaServerState.None));
-                    (said, hadTime, at) = (state, hasTime, Stopwatch.GetTimestamp());
+                    var relays = hasRelays ? _rooms.ToDictionary(r => r.Key, r => r.Value.Relays, StringComparer.Ordinal) : null;
+                    var report = new MediaReport(_life, state, uses) { Staying = staying, Relays = relays };
+                    foreach (var conference in await _places.ReportAsync(report).ConfigureAwait(false))
+                        _tell(new MediaLeaves(ConferenceKey.Of(conference), _life, state == MediaServerState.None));
+                    (said, at) = ((state, hasTime, hasRelays), Stopwatch.GetTimestamp());
                 }
             }
             catch (Exception cause)

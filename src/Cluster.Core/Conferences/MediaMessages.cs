@@ -34,7 +34,11 @@ internal abstract record MediaRequest
 /// <param name="Person">Who asks.</param>
 /// <param name="Joined">The sequence since which he is in it: who left it after that is out.</param>
 /// <param name="Request">What he asks.</param>
-internal sealed record MediaCall(string Conference, string Person, long Joined, MediaRequest Request) : IWire, IDeadLetterSuppression;
+internal sealed record MediaCall(string Conference, string Person, long Joined, MediaRequest Request) : IWire, IDeadLetterSuppression
+{
+    /// <summary>The conference's newest event when the call was checked. The room takes it in first.</summary>
+    public long Head { get; init; }
+}
 
 /// <summary>The answer to it.</summary>
 /// <param name="Sdp">An offer or answer; null for none.</param>
@@ -51,6 +55,8 @@ internal sealed record MediaReply(string? Sdp = null) : IWire, IDeadLetterSuppre
 
     /// <summary>With a failure.</summary>
     public string Text { get; init; } = "";
+
+    public static MediaReply NotOnStage { get; } = Failed(MediaFailure.Refused, Webinar.AudienceCannotSend);
 
     public static MediaReply Failed(MediaFailure failure, string text) => new() { Failure = failure, Text = text };
 }

@@ -1,3 +1,5 @@
+using ActorCluster.Placement;
+
 namespace ActorCluster.Conferences;
 
 /// <summary>How somebody stands to a conference.</summary>
@@ -52,6 +54,38 @@ internal sealed record Person(
     /// <summary>Was in it, or free to come in, when it ended.</summary>
     public bool ReadsAfterEnd { get; init; }
 
+    /// <summary>A host has brought them on the stage of a webinar, for this stay.</summary>
+    public bool IsOnStage { get; init; }
+
+    /// <summary>The zone from which they use audio and video; null until they do, and in a conference without relays.</summary>
+    public string? Zone { get; init; }
+
+    /// <summary>The media server to which they are assigned; null while that is not decided.</summary>
+    public MediaPlace? Server { get; init; }
+
+    /// <summary>They use audio and video, and have neither a server nor a reason why not.</summary>
+    public bool NeedsServer => Zone is not null && Server is null or { Life: 0, Reason: "" };
+
+    /// <summary>What they ask of a media server.</summary>
+    public MediaUse UseIn(ConferencePlan plan) =>
+        new(1, Count(MediaKinds.Audio), Count(MediaKinds.Camera), Count(MediaKinds.Screen)) { Audience = Webinar.MaySend(plan, this) ? 0 : 1 };
+
+    /// <summary>The person after an act that changes a switch of theirs. The audience of a webinar sends nothing and is not muted.</summary>
+    public Person After(ConferenceEvent.Did did, ConferencePlan plan)
+    {
+        var after = did.Act switch
+        {
+            ConferenceAct.Host or ConferenceAct.Unhost => this with { IsHost = did.Act == ConferenceAct.Host },
+            ConferenceAct.Mute or ConferenceAct.Unmute => this with { IsMuted = did.Act == ConferenceAct.Mute },
+            ConferenceAct.Hand or ConferenceAct.Unhand => this with { HasHandUp = did.Act == ConferenceAct.Hand },
+            ConferenceAct.Stage => this with { IsOnStage = true, HasHandUp = false },
+            ConferenceAct.Unstage => this with { IsOnStage = false },
+            ConferenceAct.Send => this with { Sends = did.Sends },
+            _ => this,
+        };
+        return Webinar.MaySend(plan, after) ? after : after with { Sends = MediaKinds.None, IsMuted = false };
+    }
+
     /// <summary>The person after an event; one who is not in it sends nothing and has no hand up.</summary>
     public Person As(PersonStanding standing, long since) => new(Name, standing, since, IsHost && standing != PersonStanding.Removed)
     {
@@ -59,4 +93,6 @@ internal sealed record Person(
         IsGuest = IsGuest,
         ComesMuted = standing != PersonStanding.Here && (IsMuted || ComesMuted),
     };
+
+    private int Count(MediaKinds kind) => Sends.HasFlag(kind) ? 1 : 0;
 }

@@ -31,6 +31,15 @@ public sealed class MediaOptions
     public string UdpPorts { get; set; } = "20000-40000";
 
     /// <summary>
+    /// This machine's IP address at which the media servers of other nodes reach it. It turns relays on, so that a conference can use
+    /// several servers. Relays are not encrypted: give an address in a private network or a VPN. Empty: no relays.
+    /// </summary>
+    public string RelayAddress { get; set; } = "";
+
+    /// <summary>UDP ports at <see cref="RelayAddress"/>: one for the node, and two for each conference that receives relays.</summary>
+    public string RelayPorts { get; set; } = "40001-44000";
+
+    /// <summary>
     /// STUN and TURN servers for browsers, separated by commas:
     /// <c>stun:stun.example.com, turn:turn.example.com?transport=udp</c>.
     /// </summary>

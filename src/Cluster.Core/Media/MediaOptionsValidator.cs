@@ -18,6 +18,7 @@ internal static class MediaOptionsValidator
             yield return $"Cluster:Media:PublicAddress is '{options.PublicAddress}'; give an IP address at which browsers reach this machine, for example 203.0.113.7. Janus takes no media at 127.0.0.1.";
         if (!TryReadPorts(options.UdpPorts, out _))
             yield return $"Cluster:Media:UdpPorts is '{options.UdpPorts}'; give the first and the last port, {PortMin} to 65535, for example 20000-40000.";
+        foreach (var fault in options.RelayAddress.Length > 0 ? RelayFaults(options) : []) yield return fault;
         foreach (var url in options.IceServerList.Where(url => !IsIceServer(url)))
             yield return $"Cluster:Media:IceServers has '{url}'; give stun: or turn: and a host, for example turn:turn.example.com:3478.";
         if (options.TurnSecret.Length == 0 && options.IceServerList.Any(IceServer.IsTurn))
@@ -30,6 +31,16 @@ internal static class MediaOptionsValidator
         var dash = text.IndexOf('-', StringComparison.Ordinal);
         if (dash < 0 || !TryReadPort(text[..dash], out ports.First) || !TryReadPort(text[(dash + 1)..], out ports.Last)) return false;
         return ports.First >= PortMin && ports.First < ports.Last && ports.Last <= 65535;
+    }
+
+    private static IEnumerable<string> RelayFaults(MediaOptions options)
+    {
+        if (!IsAddress(options.RelayAddress) && options.RelayAddress is not ("127.0.0.1" or "::1"))
+            yield return $"Cluster:Media:RelayAddress is '{options.RelayAddress}'; give an IP address of this machine, for example 10.8.0.2.";
+        if (!TryReadPorts(options.RelayPorts, out var relay) || relay.Last - relay.First < 2)
+            yield return $"Cluster:Media:RelayPorts is '{options.RelayPorts}'; give three ports or more from {PortMin} on, for example 40001-44000.";
+        else if (TryReadPorts(options.UdpPorts, out var browsers) && relay.First <= browsers.Last && browsers.First <= relay.Last)
+            yield return $"Cluster:Media:RelayPorts ({options.RelayPorts}) overlaps Cluster:Media:UdpPorts ({options.UdpPorts}); change one.";
     }
 
     private static bool TryReadPort(string text, out int port) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out port);

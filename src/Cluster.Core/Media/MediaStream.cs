@@ -3,7 +3,17 @@ namespace ActorCluster.Media;
 /// <summary>One kind of media that one participant sends.</summary>
 /// <param name="Person">The participant's name.</param>
 /// <param name="Kind">The kind.</param>
-public readonly record struct MediaStream(string Person, MediaKind Kind);
+public readonly record struct MediaStream(string Person, MediaKind Kind)
+{
+    /// <summary>
+    /// Streams that one person may receive. A browser's answer has up to 850 characters for each, and must stay within
+    /// <see cref="SessionDescription.CharactersMax"/>.
+    /// </summary>
+    internal const int ReceivedMax = 60;
+
+    internal static MediaException TooMany(int count) =>
+        new(MediaFailure.Refused, $"{count} streams were chosen; {ReceivedMax} are allowed. Leave out those that are not shown.");
+}
 
 /// <summary>What a stream shows or lets hear. A person sends at most one of each.</summary>
 public enum MediaKind

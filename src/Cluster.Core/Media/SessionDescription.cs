@@ -47,6 +47,18 @@ internal sealed record SessionDescription(string Text, string Session, Immutable
         return [.. Sections.Select((section, i) => (section.Mid, kinds[i]))];
     }
 
+    /// <summary>The format of what is sent after an answer.</summary>
+    public static RtpFormat FormatOf(string answer) => new(
+        answer.Contains("\na=simulcast:", StringComparison.Ordinal),
+        ExtensionId(answer, "urn:ietf:params:rtp-hdrext:ssrc-audio-level"),
+        ExtensionId(answer, "urn:3gpp:video-orientation"));
+
+    /// <summary>From a line such as <c>a=extmap:1/recvonly URI</c>.</summary>
+    private static int ExtensionId(string sdp, string uri) => sdp.Split('\n')
+        .Where(line => line.StartsWith("a=extmap:", StringComparison.Ordinal) && line.Contains($" {uri}", StringComparison.Ordinal))
+        .Select(line => int.TryParse(line.Split(':', '/', ' ')[1], out var id) ? id : 0)
+        .FirstOrDefault();
+
     private static string TypeOf(string line) =>
         line.StartsWith("m=audio ", StringComparison.Ordinal) ? "audio"
         : line.StartsWith("m=video ", StringComparison.Ordinal) ? "video"

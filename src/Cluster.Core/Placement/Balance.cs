@@ -23,11 +23,12 @@ internal static class Balance
         long incarnationId, PlacementView view, IPlacementPolicy policy, IReadOnlySet<string>? staying = null)
     {
         if (view.Nodes.FirstOrDefault(n => n.IncarnationId == incarnationId) is not { IsUp: true } node) return [];
-        var rooms = view.Rooms.Where(r => r.IncarnationId == incarnationId && staying?.Contains(r.Conference) != true)
-            .Select(r => (Room: r, Units: r.UnitsAt(view.Now, node.ReportedAt))).ToList();
-        if (node.Server != MediaServerState.Serves) return [.. rooms.Select(r => r.Room.Conference)];
+        var movable = view.Rooms.Where(r => r.Uses(incarnationId) && staying?.Contains(r.Conference) != true).ToList();
+        if (node.Server != MediaServerState.Serves) return [.. movable.Select(room => room.Conference)];
         if (policy != WeightedParticipants.Instance) return [];
 
+        // A conference on several servers moves single participants by itself.
+        var rooms = movable.Where(room => !room.IsSpread).Select(room => (Room: room, Units: room.UnitsOn(node, view.Now))).ToList();
         var load = view.LoadOf(node);
         var others = view.Nodes.Where(n => n.IncarnationId != incarnationId && n.Obstacle is null)
             .Select(n => (Node: n, Load: view.LoadOf(n))).ToList();
@@ -39,7 +40,7 @@ internal static class Balance
                 .Select(m => (m.What, m.To, m.Gain, Worth: m.Gain - (m.What.Room.MostPeople * UnitsPerDisturbed / node.Units)))
                 .Where(m => m.Gain >= load * GainLeast && m.Worth > 0)
                 .OrderByDescending(m => m.Worth).ThenBy(m => m.To.Load);
-            var (best, target, _, _) = moves.FirstOrDefault(m => LinksCarry(m.What.Room, m.To.Node, view));
+            var (best, target, _, _) = moves.FirstOrDefault(m => view.KeepsZone(m.What.Room, m.To.Node) && LinksCarry(m.What.Room, m.To.Node, view));
             if (best.Room is null) break;
             leaving.Add(best.Room.Conference);
             rooms.Remove(best);

@@ -12,10 +12,13 @@ internal sealed record ExpectedSize(int People, double Units, string Source)
     /// <summary>What must be free on a node. Nobody is refused by a guess: where nobody said how many will come, two must find room.</summary>
     public double Needs { get; private init; } = MediaUse.Expected(2).Units;
 
+    /// <summary>For a conference that can spread: its home server needs room only for the first participants.</summary>
+    public ExpectedSize Spreading() => this with { Needs = MediaUse.Expected(2).Units, Source = $"{Source}, on several servers" };
+
     /// <summary>Said by the caller or the schedule.</summary>
-    public static ExpectedSize Said(int people, bool hasCameras = true)
+    public static ExpectedSize Said(int people, bool hasCameras = true, bool isWebinar = false)
     {
-        var use = MediaUse.Expected(Math.Max(1, people));
+        var use = isWebinar ? MediaUse.ExpectedInWebinar(Math.Max(1, people)) : MediaUse.Expected(Math.Max(1, people));
         var units = (hasCameras ? use : use with { Cameras = 0 }).Units;
         return new(use.People, units, "as announced") { IsAnnounced = true, Needs = units };
     }

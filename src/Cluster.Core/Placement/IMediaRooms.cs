@@ -23,6 +23,9 @@ internal interface IMediaRooms
     /// <returns>A decision whose <see cref="PlacementDecision.Node"/> is null where it stays, because no other node can take it or it has no room.</returns>
     Task<PlacementDecision> MoveAsync(string conference, string? to = null);
 
+    /// <summary>Gives each participant of a conference with relays a server, and records what they cost.</summary>
+    Task<Assignment> AssignAsync(AssignmentRequest request);
+
     /// <summary>Says what a node's media server does now. Until the first report a node gets no conference.</summary>
     /// <returns>Conferences that should leave it, because it drains or carries more than others: whoever reports has their actors call <see cref="MoveAsync"/>.</returns>
     Task<ImmutableArray<string>> ReportAsync(MediaReport report);

@@ -14,6 +14,9 @@ internal sealed record MediaNode(
     /// <summary>At which other nodes reach it.</summary>
     public string Address { get; init; } = "";
 
+    /// <summary>Its media server exchanges streams with others.</summary>
+    public bool HasRelays { get; init; }
+
     /// <summary>What its media server is made for, in units of <see cref="MediaUse"/>.</summary>
     public double Units => Capacity * MediaUse.UnitsPerCapacity;
 

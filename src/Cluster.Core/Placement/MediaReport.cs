@@ -8,4 +8,7 @@ internal sealed record MediaReport(long IncarnationId, MediaServerState Server, 
 {
     /// <summary>Conferences whose hosts want no move, while there is time to heed that.</summary>
     public IReadOnlySet<string> Staying { get; init; } = new HashSet<string>();
+
+    /// <summary>How many streams each conference receives from other servers; null if the server has no relays.</summary>
+    public IReadOnlyDictionary<string, int>? Relays { get; init; }
 }

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace ActorCluster.Placement;
 
 /// <summary>A conference's media room: where it is, what was expected, what is there. Costs in units of <see cref="MediaUse"/>.</summary>
@@ -53,6 +55,20 @@ internal sealed record MediaRoom
     /// <summary>The highest cost.</summary>
     public double Most { get; init; }
 
+    /// <summary>With relays: the servers that its participants use. Otherwise empty.</summary>
+    public ImmutableArray<MediaPart> Parts { get; init; } = [];
+
+    /// <summary>A participant uses another server than this one, its home server.</summary>
+    public bool IsSpread => Parts.Any(part => part.IncarnationId != IncarnationId);
+
+    public bool Uses(long incarnationId) => IncarnationId == incarnationId || Parts.Any(part => part.IncarnationId == incarnationId);
+
+    /// <summary><see cref="UnitsAt"/>, or <see cref="SureAt"/>, for one of the nodes that it <see cref="Uses"/>.</summary>
+    public double UnitsOn(MediaNode node, DateTimeOffset now, bool onlySure = false) =>
+        IsSpread ? Parts.Where(part => part.IncarnationId == node.IncarnationId).Sum(part => part.Units)
+        : onlySure ? SureAt(now, node.ReportedAt)
+        : UnitsAt(now, node.ReportedAt);
+
     /// <summary>What it says of others of its series: who came, once most have, or who is announced; null: nothing yet.</summary>
     public ExpectedSize? TellsAt(DateTimeOffset now) =>
         now - OpenedAt >= ComeWithin ? new(MostPeople, Most, "") : IsAnnounced ? new(People, Reserved, "") : null;
@@ -90,6 +106,21 @@ internal sealed record MediaRoom
         MostPeople = former?.MostPeople ?? 0,
         Most = former?.Most ?? 0,
     };
+
+    /// <summary>The room of a conference with relays, after its participants were assigned.</summary>
+    /// <param name="conference">Its name.</param>
+    /// <param name="assignment">Has a home server.</param>
+    /// <param name="former">Its room until now; null if the row is lost.</param>
+    /// <param name="now">The time.</param>
+    public static MediaRoom Of(string conference, Assignment assignment, MediaRoom? former, DateTimeOffset now)
+    {
+        var home = assignment.Home!;
+        var room = former ?? new() { Conference = conference, Node = "", IncarnationId = 0, People = assignment.Servers.Count, Reserved = 0 };
+        if (room.IncarnationId != home.IncarnationId)
+            room = room with { Node = home.Name, IncarnationId = home.IncarnationId, Reason = Assignment.NewHomeReason, PlacedAt = now };
+        var relays = room.Parts.ToDictionary(part => part.IncarnationId, part => part.Relays);
+        return room with { Parts = [.. assignment.Parts.Select(part => part with { Relays = relays.GetValueOrDefault(part.IncarnationId) })] };
+    }
 
     /// <summary>With who is there now.</summary>
     public MediaRoom Seen(MediaUse use, DateTimeOffset now) => this with

@@ -11,22 +11,35 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
     private readonly string _rooms = store.Table(PlacementSchema.Rooms);
     private readonly string _servers = store.Table(PlacementSchema.Servers);
     private readonly string _series = store.Table(PlacementSchema.Series);
+    private readonly string _relayServers = store.Table(PlacementSchema.RelayServers);
     private readonly string _incarnations = store.Table("ac_life");
+
+    public MediaPartTable Parts { get; } = new(store, db);
 
     /// <summary>The incarnations that are not down, the oldest first.</summary>
     public Task<List<MediaNode>> NodesAsync() => db.ReadAsync(
         row => new MediaNode(
             row.GetInt64(0), row.GetString(1), row.GetString(2), row.GetDouble(3), row.GetString(4) == StoredState.Up,
             row.IsDBNull(5) ? MediaServerState.None : Enum.Parse<MediaServerState>(row.GetString(5)), row.IsDBNull(6) ? default : At(row.GetInt64(6)))
-        { Address = row.GetString(7) },
+        { Address = row.GetString(7), HasRelays = !row.IsDBNull(8) },
         $"""
-        SELECT l.id, l.name, l.zone, l.capacity, l.state, s.state, s.reported_at, l.address FROM {_incarnations} l LEFT JOIN {_servers} s ON s.life = l.id
+        SELECT l.id, l.name, l.zone, l.capacity, l.state, s.state, s.reported_at, l.address, r.life
+        FROM {_incarnations} l LEFT JOIN {_servers} s ON s.life = l.id LEFT JOIN {_relayServers} r ON r.life = l.id
         WHERE l.state <> '{StoredState.Down}' ORDER BY CASE WHEN l.place = 0 THEN 1 ELSE 0 END, l.place, l.id
         """);
 
     /// <summary>All media rooms, including those of incarnations that are down.</summary>
-    public Task<List<MediaRoom>> RoomsAsync() => db.ReadAsync(
-        Room, $"SELECT conference, node, life, people, reserved, zones, reason, present, opened_at, most_people, most, announced, placed_at FROM {_rooms} ORDER BY placed_at");
+    public async Task<List<MediaRoom>> RoomsAsync()
+    {
+        var parts = await Parts.ByConferenceAsync().ConfigureAwait(false);
+        return await db.ReadAsync(
+            row => Room(row) with { Parts = [.. parts[row.GetString(0)]] },
+            $"""
+            SELECT conference, node, life, people, reserved, zones, reason, present, opened_at, most_people, most, announced, placed_at
+            FROM {_rooms}
+            ORDER BY placed_at
+            """).ConfigureAwait(false);
+    }
 
     public async Task<TypicalSize> TypicalAsync(string series) =>
         (await db.ReadAsync(row => new TypicalSize(row.GetInt32(0), row.GetDouble(1), row.GetDouble(2)), $"SELECT conferences, people, units FROM {_series} WHERE series = @series", ("series", series)).ConfigureAwait(false))
@@ -38,6 +51,7 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
         await homes.KeepAsync($"SELECT conference FROM {_rooms}").ConfigureAwait(false);
         await homes.WriteAsync(new Home(room.Conference, room.Node, room.IncarnationId, "")).ConfigureAwait(false);
         await WriteRoomAsync(room, now).ConfigureAwait(false);
+        await Parts.WriteAsync(room.Conference, room.Parts).ConfigureAwait(false);
     }
 
     private Task<int> WriteRoomAsync(MediaRoom room, DateTimeOffset now) => db.RunAsync(
@@ -55,7 +69,11 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
         $"UPDATE {_rooms} SET present = @present, opened_at = @opened, most_people = @mostPeople, most = @most WHERE conference = @conference",
         ("conference", room.Conference), ("present", room.Present), ("opened", room.OpenedAt?.ToUnixTimeMilliseconds() ?? 0), ("mostPeople", room.MostPeople), ("most", room.Most));
 
-    public Task DeleteAsync(string conference) => db.RunAsync($"DELETE FROM {_rooms} WHERE conference = @conference", ("conference", conference));
+    public async Task DeleteAsync(string conference)
+    {
+        await db.RunAsync($"DELETE FROM {_rooms} WHERE conference = @conference", ("conference", conference)).ConfigureAwait(false);
+        await Parts.WriteAsync(conference, []).ConfigureAwait(false);
+    }
 
     /// <summary>Rooms of yesterday whose node is out, or to which nobody comes: their conferences have ended, or ask for a room again.</summary>
     public Task DeleteLostAsync(DateTimeOffset now) => db.RunAsync(
@@ -67,6 +85,13 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
         await db.RunAsync(
             $"INSERT INTO {_servers}(life, state, reported_at) VALUES(@life, @state, @now) ON CONFLICT (life) DO UPDATE SET state = excluded.state, reported_at = excluded.reported_at",
             ("life", incarnationId), ("state", state.ToString()), ("now", now.ToUnixTimeMilliseconds())).ConfigureAwait(false);
+    }
+
+    public async Task WriteHasRelaysAsync(long incarnationId, bool hasRelays)
+    {
+        await db.RunAsync(
+            $"DELETE FROM {_relayServers} WHERE life = @life OR life NOT IN (SELECT life FROM {_servers})", ("life", incarnationId)).ConfigureAwait(false);
+        if (hasRelays) await db.RunAsync($"INSERT INTO {_relayServers}(life) VALUES(@life)", ("life", incarnationId)).ConfigureAwait(false);
     }
 
     /// <summary>Of series that were not seen for a year nothing is kept.</summary>

@@ -19,6 +19,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         var decision = await DecideAsync(table, request, present, view).ConfigureAwait(false);
         if (decision.Node is null) return decision;
         await table.DeleteLostAsync(now).ConfigureAwait(false);
+        await table.Parts.DeleteOrphansAsync().ConfigureAwait(false);
         await table.WriteAsync(MediaRoom.Of(decision, ZonesOf(request, present, view), present, now), now).ConfigureAwait(false);
         return decision;
     });
@@ -36,15 +37,30 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         if (present.Node == to && view.Has(present)) return Standing(present, view);
         var decision = Placer.Decide(conference, ExpectedSize.OfPeopleIn(present, now), present.Zones, view.Without(present, to), rules.Policy, random);
         if (decision.Node is not null) await table.WriteAsync(MediaRoom.Of(decision, present.Zones, present, now), now).ConfigureAwait(false);
-        return decision;
+        return to is null ? decision : decision with { HasRelays = false }; // Relays would undo the operator's choice.
+    });
+
+    public Task<Assignment> AssignAsync(AssignmentRequest request) => RunAsync(async (table, now) =>
+    {
+        var (view, present) = await ReadAsync(table, request.Conference, now).ConfigureAwait(false);
+        var assignment = ParticipantPlacer.Decide(request, view);
+        if (assignment.Home is null) return assignment;
+        var room = MediaRoom.Of(request.Conference, assignment, present, now);
+        if (room.IncarnationId == present?.IncarnationId) await table.Parts.WriteAsync(room.Conference, room.Parts).ConfigureAwait(false);
+        else await table.WriteAsync(room, now).ConfigureAwait(false);
+        return assignment;
     });
 
     public Task<ImmutableArray<string>> ReportAsync(MediaReport report) => RunAsync(async (table, now) =>
     {
         await table.WriteServerAsync(report.IncarnationId, report.Server, now).ConfigureAwait(false);
+        await table.WriteHasRelaysAsync(report.IncarnationId, report.Relays is not null).ConfigureAwait(false);
         var rooms = await table.RoomsAsync().ConfigureAwait(false);
         for (var i = 0; i < rooms.Count; i++)
         {
+            var relays = report.Relays?.GetValueOrDefault(rooms[i].Conference) ?? 0;
+            if (rooms[i].Parts.Any(part => part.IncarnationId == report.IncarnationId && part.Relays != relays))
+                await table.Parts.WriteRelaysAsync(rooms[i].Conference, report.IncarnationId, relays).ConfigureAwait(false);
             if (rooms[i].IncarnationId != report.IncarnationId || report.Server == MediaServerState.None)
                 continue; // A server that is gone sees nobody, and its people need room elsewhere.
             var seen = rooms[i].Seen(report.Conferences.GetValueOrDefault(rooms[i].Conference), now);
@@ -82,7 +98,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
     {
         var series = ConferenceSeries.Of(request.Conference);
         var size = former is { OpenedAt: not null } ? ExpectedSize.OfPeopleIn(former, view.Now) // Whatever was announced, they are there.
-            : request.People is { } people ? ExpectedSize.Said(people, request.HasCameras)
+            : request.People is { } people ? ExpectedSize.Said(people, request.HasCameras, request.IsWebinar)
             : former is not null ? ExpectedSize.OfPeopleIn(former, view.Now)
             : TypicalSize.Expect(series, await table.TypicalAsync(series).ConfigureAwait(false), await table.TypicalAsync(ConferenceSeries.All).ConfigureAwait(false), view);
         return Placer.Decide(request.Conference, size, ZonesOf(request, former, view), view, rules.Policy, random);
@@ -95,6 +111,16 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
     private static PlacementDecision Standing(MediaRoom room, PlacementView view)
     {
         var size = ExpectedSize.OfPeopleIn(room, view.Now);
-        return new() { Conference = room.Conference, Node = room.Node, IncarnationId = room.IncarnationId, Reason = room.Reason, People = size.People, Units = size.Units, Candidates = view.Weigh(room.Conference, size, room.Zones) };
+        return new()
+        {
+            Conference = room.Conference,
+            Node = room.Node,
+            IncarnationId = room.IncarnationId,
+            HasRelays = view.Nodes.Any(node => node.IncarnationId == room.IncarnationId && node.HasRelays),
+            Reason = room.Reason,
+            People = size.People,
+            Units = size.Units,
+            Candidates = view.Weigh(room.Conference, size, room.Zones),
+        };
     }
 }

@@ -31,6 +31,9 @@ public sealed record PlacementDecision
     /// <summary>The incarnation of <see cref="Node"/> that now hosts the conference; 0 if there is none.</summary>
     internal long IncarnationId { get; init; }
 
+    /// <summary>Its participants may be assigned to other servers too.</summary>
+    internal bool HasRelays { get; init; }
+
     /// <summary>Whoever made the conference said how many will come.</summary>
     internal bool IsAnnounced { get; init; }
 

@@ -10,4 +10,7 @@ internal sealed record PlacementRequest(string Conference, int? People = null)
 
     /// <summary>Whether they may send cameras.</summary>
     public bool HasCameras { get; init; } = true;
+
+    /// <summary>Only a few of them send.</summary>
+    public bool IsWebinar { get; init; }
 }

@@ -15,6 +15,22 @@ internal static class PlacementSchema
     /// <summary>One row a series of conferences: what they turned out to be.</summary>
     public const string Series = "ac_media_series";
 
+    /// <summary>One row for each server of a conference with relays. <c>traffic</c> is a JSON object of Mbit/s by zone.</summary>
+    public const string Parts = "ac_media_part";
+
+    /// <summary>One row for each incarnation whose media server has relays.</summary>
+    public const string RelayServers = "ac_media_relay";
+
+    public static ImmutableArray<string> ForRelays(StoreAddress store) =>
+    [
+        $"""
+        CREATE TABLE IF NOT EXISTS {store.Table(Parts)}(
+            conference TEXT NOT NULL, life BIGINT NOT NULL, node TEXT NOT NULL, zone TEXT NOT NULL, people INTEGER NOT NULL,
+            units DOUBLE PRECISION NOT NULL, traffic TEXT NOT NULL, relays INTEGER NOT NULL, PRIMARY KEY (conference, life))
+        """,
+        $"CREATE TABLE IF NOT EXISTS {store.Table(RelayServers)}(life BIGINT PRIMARY KEY)",
+    ];
+
     public static ImmutableArray<string> Statements(StoreAddress store) =>
     [
         $"""

@@ -15,16 +15,34 @@ internal sealed record PlacementView(ImmutableArray<MediaNode> Nodes, IReadOnlyC
     public bool Has(MediaRoom room) => Nodes.Any(n => n.IncarnationId == room.IncarnationId && n.HasRooms);
 
     /// <summary>Load of a node, 1 being all that it is made for.</summary>
-    public double LoadOf(MediaNode node) =>
-        Rooms.Where(r => r.IncarnationId == node.IncarnationId).Sum(r => r.UnitsAt(Now, node.ReportedAt)) / node.Units;
+    public double LoadOf(MediaNode node) => Rooms.Where(r => r.Uses(node.IncarnationId)).Sum(r => r.UnitsOn(node, Now)) / node.Units;
+
+    /// <summary>The units of a node that other conferences do not have for sure.</summary>
+    public double FreeOn(MediaNode node, string conference) =>
+        node.Units - OthersOn(node, conference).Sum(room => room.UnitsOn(node, Now, onlySure: true));
 
     /// <summary>For a room that is to move: its own node is not wanted, and only <paramref name="to"/> where that is given.</summary>
-    public PlacementView Without(MediaRoom room, string? to) =>
-        this with { Nodes = [.. Nodes.Select(n => n with { Barred = n.IncarnationId == room.IncarnationId ? "has it now" : to is not null && n.Name != to ? "is not the one that was asked for" : null })] };
+    public PlacementView Without(MediaRoom room, string? to) => Barring(node =>
+        node.IncarnationId == room.IncarnationId ? "has it now"
+        : to is not null ? (node.Name == to ? null : "is not the one that was asked for")
+        : KeepsZone(room, node) ? null
+        : "is in another zone than its participants");
+
+    /// <summary>With a reason for each node that is not wanted.</summary>
+    public PlacementView Barring(Func<MediaNode, string?> whyNot) =>
+        this with { Nodes = [.. Nodes.Select(node => node with { Barred = node.Barred ?? whyNot(node) })] };
+
+    /// <summary>False if relays would bring the participants back at once from that node, to the zone that they have now.</summary>
+    public bool KeepsZone(MediaRoom room, MediaNode to) => room.Parts.IsEmpty
+        || Nodes.FirstOrDefault(node => node.IncarnationId == room.IncarnationId) is not { Server: MediaServerState.Serves } home
+        || home.Zone == to.Zone;
 
     /// <summary>The first link that would carry more than it can if a conference were on that node; null for none.</summary>
     public string? OverloadedLink(MediaNode node, string conference, int people, PeopleByZone zones) =>
-        Links.Overloaded(node.Zone, people, zones, Nodes.Where(n => n.HasRooms).Join(Rooms.Where(r => r.Conference != conference), n => n.IncarnationId, r => r.IncarnationId, (n, r) => (n.Zone, r)));
+        Links.Overloaded(node.Zone, people, zones, PlacedBut(conference));
+
+    /// <summary>What a link carries for all conferences but one, in Mbit/s.</summary>
+    public double Carried((string, string) link, string? but = null) => ZoneLinks.Carried(link, PlacedBut(but));
 
     /// <summary>Each node with what it carries, and would carry with a conference more.</summary>
     /// <param name="conference">Its own room, if it has one, does not count.</param>
@@ -32,11 +50,11 @@ internal sealed record PlacementView(ImmutableArray<MediaNode> Nodes, IReadOnlyC
     /// <param name="zones">Where its people are.</param>
     public ImmutableArray<PlacementCandidate> Weigh(string conference, ExpectedSize size, PeopleByZone zones)
     {
-        var others = Rooms.Where(r => r.Conference != conference).ToLookup(r => r.IncarnationId);
         return [.. Nodes.Select(node =>
         {
-            var units = others[node.IncarnationId].Sum(r => r.UnitsAt(Now, node.ReportedAt));
-            var free = node.Units - others[node.IncarnationId].Sum(r => r.SureAt(Now, node.ReportedAt));
+            var others = OthersOn(node, conference).ToList();
+            var units = others.Sum(room => room.UnitsOn(node, Now));
+            var free = FreeOn(node, conference);
             return new PlacementCandidate
             {
                 Node = node.Name,
@@ -44,9 +62,15 @@ internal sealed record PlacementView(ImmutableArray<MediaNode> Nodes, IReadOnlyC
                 Capacity = node.Capacity,
                 Load = units / node.Units,
                 LoadAfter = (units + size.Units) / node.Units,
-                Conferences = others[node.IncarnationId].Count(),
+                Conferences = others.Count,
                 Obstacle = node.Obstacle ?? (size.Needs > free ? FormattableString.Invariant($"has {Math.Max(0, free):0} of {node.Units:0} units free") : OverloadedLink(node, conference, size.People, zones)),
             };
         })];
     }
+
+    private IEnumerable<MediaRoom> OthersOn(MediaNode node, string conference) =>
+        Rooms.Where(room => room.Uses(node.IncarnationId) && room.Conference != conference);
+
+    private IEnumerable<(string Zone, MediaRoom Room)> PlacedBut(string? conference) => Nodes.Where(node => node.HasRooms).Join(
+        Rooms.Where(room => room.Conference != conference), node => node.IncarnationId, room => room.IncarnationId, (node, room) => (node.Zone, room));
 }

@@ -16,19 +16,28 @@ internal static class Placer
         var nodes = view.Weigh(conference, size, zones);
         var decision = new PlacementDecision { Conference = conference, Reason = "", People = size.People, Units = size.Units, IsAnnounced = size.IsAnnounced, Candidates = nodes };
         var able = nodes.Where(n => n.Obstacle is null).ToImmutableArray();
+        if (able.IsEmpty && CanSpread(conference, size, view))
+            return Decide(conference, size.Spreading(), zones, view.Barring(node => node.HasRelays ? null : "has no relays"), policy, random);
         if (able.IsEmpty) return decision with { Reason = Refusal(decision, size), LacksServer = !view.Nodes.Any(n => n.HasRooms) };
 
         var question = new PlacementQuestion { Conference = conference, People = size.People, Units = size.Units, Candidates = able, Random = random };
         var (node, fault) = Ask(policy, question);
         var by = node is null ? WeightedParticipants.Instance : policy;
         node ??= WeightedParticipants.Instance.Choose(question);
+        var chosen = view.Nodes.First(n => n.Name == node && n.Obstacle is null);
         return decision with
         {
             Node = node,
-            IncarnationId = view.Nodes.First(n => n.Name == node && n.Obstacle is null).IncarnationId,
+            IncarnationId = chosen.IncarnationId,
+            HasRelays = chosen.HasRelays,
             Reason = FormattableString.Invariant($"by {by.Name} for {size.People} people {size.Source} ({size.Units:0} units){fault}"),
         };
     }
+
+    /// <summary>Several servers with relays have room for it together.</summary>
+    private static bool CanSpread(string conference, ExpectedSize size, PlacementView view) =>
+        size.Needs > size.Spreading().Needs
+        && view.Nodes.Where(node => node is { HasRelays: true, Obstacle: null }).Sum(node => Math.Max(0, view.FreeOn(node, conference))) >= size.Needs;
 
     /// <summary>A policy of a program's own may do anything, and costs no conference by it.</summary>
     private static (string? Node, string Fault) Ask(IPlacementPolicy policy, PlacementQuestion question)

@@ -7,9 +7,6 @@ namespace ActorCluster.Placement;
 /// <param name="Capacities">By the two zones, in ordinal order.</param>
 internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> Capacities)
 {
-    private const double AudioMbit = 0.05;
-    private const double PictureMbit = 0.8; // 640x480 at 30 frames/s.
-
     public static readonly ZoneLinks Unlimited = new(ImmutableDictionary<(string, string), double>.Empty);
 
     /// <summary>Reads <c>berlin/paris=100, berlin/rome=50</c>; null where that is not what it says.</summary>
@@ -27,7 +24,21 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
 
     /// <summary>What a conference on a node of one zone sends over the link to another, in Mbit/s: each person there receives all voices and up to nine pictures.</summary>
     public static double Mbit(int people, PeopleByZone zones, string other) =>
-        people * zones.ShareOf(other) * ((Math.Max(0, people - 1) * AudioMbit) + (Math.Clamp(people - 1, 0, MediaUse.PicturesMax) * PictureMbit));
+        zones.ShareOf(other) * MediaUse.Expected(people).ReceivedIn(MediaUse.Expected(people)).Mbit;
+
+    /// <summary>What the link between two zones carries, in both directions together.</summary>
+    /// <param name="link">As <see cref="Key"/> names it.</param>
+    /// <param name="rooms">All that are placed, each with the zone of its node.</param>
+    public static double Carried((string One, string Other) link, IEnumerable<(string Zone, MediaRoom Room)> rooms) => rooms.Sum(placed =>
+        placed.Room.Parts.IsEmpty
+            ? Across(placed.Zone, other => Mbit(placed.Room.People, placed.Room.Zones, other), link)
+            : placed.Room.Parts.Sum(part => Across(part.Zone, other => part.Traffic.GetValueOrDefault(other), link)));
+
+    /// <summary>The rejection if a link cannot carry so much; null if it can.</summary>
+    public string? Overloaded((string One, string Other) link, double mbit) =>
+        Capacities.TryGetValue(Key(link.One, link.Other), out var capacity) && mbit > capacity
+            ? string.Create(CultureInfo.InvariantCulture, $"the link {link.One}/{link.Other} would carry {Math.Round(mbit, mbit < 10 ? 1 : 0)} of {capacity:0.#} Mbit/s")
+            : null;
 
     /// <summary>The first link that would carry more than it can if a conference came to a node; null for none.</summary>
     /// <param name="zone">The node's.</param>
@@ -38,13 +49,15 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
     {
         foreach (var other in zones.Counts.Keys)
         {
-            if (other == zone || !Capacities.TryGetValue(Key(zone, other), out var capacity)) continue;
-            var carries = rooms.Sum(r => r.Zone == zone ? Mbit(r.Room.People, r.Room.Zones, other) : r.Zone == other ? Mbit(r.Room.People, r.Room.Zones, zone) : 0);
-            var after = carries + Mbit(people, zones, other);
-            if (after > capacity) return string.Create(CultureInfo.InvariantCulture, $"the link {zone}/{other} would carry {after:0} of {capacity:0} Mbit/s");
+            if (other == zone || !Capacities.ContainsKey(Key(zone, other))) continue;
+            if (Overloaded((zone, other), Carried((zone, other), rooms) + Mbit(people, zones, other)) is { } rejection) return rejection;
         }
         return null;
     }
 
-    private static (string, string) Key(string one, string other) => string.CompareOrdinal(one, other) < 0 ? (one, other) : (other, one);
+    /// <summary>The one name of the link between two zones.</summary>
+    public static (string, string) Key(string one, string other) => string.CompareOrdinal(one, other) < 0 ? (one, other) : (other, one);
+
+    private static double Across(string zone, Func<string, double> mbitWith, (string One, string Other) link) =>
+        zone == link.One ? mbitWith(link.Other) : zone == link.Other ? mbitWith(link.One) : 0;
 }

@@ -48,6 +48,10 @@ internal interface IRoomHost : IEntitySubscriptions
     /// <exception cref="HostException">As above; nothing takes effect.</exception>
     Task<MembershipStatus> MembershipAsync(string room, string user, bool withState = false);
 
+    /// <summary>The same with the room's state, which may lack all other users.</summary>
+    /// <inheritdoc cref="MembershipAsync" path="/exception" />
+    Task<MembershipStatus> OwnStateAsync(string room, string user) => MembershipAsync(room, user, withState: true);
+
     /// <summary>Stores a member's read position, and tells their connections. False: the database is unavailable.</summary>
     Task<bool> MarkReadAsync(ReadMark mark);
 

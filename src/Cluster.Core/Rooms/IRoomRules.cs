@@ -40,4 +40,7 @@ internal interface IRoomRules
 
     /// <summary>What a user may know of the room's state, null for nothing; the empty name may know all.</summary>
     IRoomState? StateFor(string user) => null;
+
+    /// <summary>A part of the same.</summary>
+    IRoomState? StateFor(string user, StatePart part) => StateFor(user);
 }

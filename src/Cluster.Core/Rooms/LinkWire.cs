@@ -91,10 +91,16 @@ internal static class LinkWire
 
     private static EntityCall CallFrom(Wire.RoomCall wire) => wire.Entity is { } json ? JsonWire.From(json) : From(wire);
 
-    private static Wire.RoomQuestion ToWire(RoomQuery question) =>
-        new() { Room = question.Key, Number = question.Number, User = question.User, WithState = question.WithState };
+    private static Wire.RoomQuestion ToWire(RoomQuery question)
+    {
+        var wire = new Wire.RoomQuestion { Room = question.Key, Number = question.Number, User = question.User, WithState = question.WithState };
+        wire.Own = question.Part.IsOwn;
+        if (question.Part.After is { } after) wire.After = after;
+        return wire;
+    }
 
-    private static RoomQuery From(Wire.RoomQuestion wire) => new(wire.Room, wire.Number, wire.User, wire.WithState);
+    private static RoomQuery From(Wire.RoomQuestion wire) =>
+        new(wire.Room, wire.Number, wire.User, wire.WithState) { Part = new StatePart(wire.Own, wire.HasAfter ? wire.After : null) };
 
     private static Wire.RoomListen ToWire(EntitySubscribe listen) =>
         new() { Room = listen.Key, Stop = listen.Stop, Attending = { listen.Attending }, Watching = { listen.Watching } };
@@ -187,6 +193,7 @@ internal static class LinkWire
         wire.Head = reply.Head == reply.Seq ? 0 : reply.Head;
         wire.ReadsFrom = reply.ReadsFrom;
         wire.Remark = (int)reply.Remark;
+        if (reply.Starts is { } starts) wire.StartsUnixMs = starts.ToUnixTimeMilliseconds();
         if (reply.Since != reply.Seq) wire.Since = reply.Since;
         return wire;
     }
@@ -212,6 +219,7 @@ internal static class LinkWire
         Since = wire.HasSince ? wire.Since : wire.Seq,
         ReadsFrom = wire.ReadsFrom,
         Remark = (ReplyRemark)wire.Remark,
+        Starts = wire.HasStartsUnixMs ? DateTimeOffset.FromUnixTimeMilliseconds(wire.StartsUnixMs) : null,
     };
 
     private static Wire.RoomNews ToWire(EntityEvents news)

@@ -16,6 +16,9 @@ internal sealed record Rejection(string Code, string Message)
     /// <summary>The same request may succeed after this many milliseconds; null if it is final.</summary>
     public int? RetryAfterMs { get; init; }
 
+    /// <inheritdoc cref="ChatRooms.RoomReply.Starts" />
+    public DateTimeOffset? Starts { get; init; }
+
     public static Rejection Invalid(string parameter, string message) => new(BadCommand, message) { Parameter = parameter };
 
     public static Rejection OutOfRange(string parameter, string message) => Invalid(parameter, message) with { IsOutOfRange = true };

@@ -52,7 +52,8 @@ internal abstract class RoomActor : EntityActor
                 Take(found);
                 break;
             case RoomQuery question when Admit(question, sender):
-                ReplyAfterConfirmation(sender, new EntityAnswer(question.Number, _memory.Standing(question.User, question.WithState)));
+                var standing = _memory.Standing(question.User, question.WithState, question.Part);
+                ReplyAfterConfirmation(sender, new EntityAnswer(question.Number, standing));
                 break;
             case RoomTyping typing when _memory.MayType(typing.User):
                 Outbox.Broadcast(typing);

@@ -20,6 +20,9 @@ internal readonly record struct RoomDecision(RoomEvent? Event, RoomRefusal Refus
     /// <summary>With <see cref="RoomRefusal.Waiting"/>: nobody is there who could admit the user.</summary>
     public bool IsHostAway { get; init; }
 
+    /// <inheritdoc cref="RoomReply.Starts" />
+    public DateTimeOffset? Starts { get; init; }
+
     /// <summary>Records these events in one commit; nothing if there are none.</summary>
     public static RoomDecision Of(IReadOnlyList<RoomEvent> events) =>
         events.Count == 0 ? default : new RoomDecision(events[0]) { Then = [.. events.Skip(1)] };

@@ -9,6 +9,9 @@ internal abstract record RoomEvent(string User)
     /// <summary>The length of all its texts but the user's name, which bounds its size on the wire.</summary>
     public virtual int TextLength => 0;
 
+    /// <summary>It concerns a member of a webinar's audience. Streams of other users show a digest in its place.</summary>
+    public bool IsOfAudience { get; init; }
+
     /// <summary>Whether a user is no member any more after it.</summary>
     public virtual bool EndsMembershipOf(string user) => false;
 

@@ -127,6 +127,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     private RoomReply WithoutEffect(RoomDecision decision) => new(decision.Refusal, decision.KnownSeq, Members)
     {
         Head = Head,
+        Starts = decision.Starts,
         Remark = decision.IsHostAway ? ReplyRemark.HostAway : decision.KnownSeq > 0 ? ReplyRemark.AlreadyIn : ReplyRemark.None,
     };
 
@@ -138,8 +139,8 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         _room.Decide(command, nowUnixMs).Event is { } happened ? Record(happened, default, 0, nowUnixMs) : null;
 
     /// <summary>What it says of a user.</summary>
-    public MembershipStatus Standing(string user, bool withState = false) =>
-        new(_room.JoinedSeq(user), Head, Members, withState ? _room.StateFor(user) : null)
+    public MembershipStatus Standing(string user, bool withState = false, StatePart part = default) =>
+        new(_room.JoinedSeq(user), Head, Members, withState ? _room.StateFor(user, part) : null)
         {
             ReadsFrom = _room.ReadsFrom(user),
             IsClosed = _room.IsClosed,

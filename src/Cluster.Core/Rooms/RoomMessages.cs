@@ -19,7 +19,10 @@ internal sealed record RoomCall(string Key, long Number, RoomCommand Command, Co
 }
 
 /// <summary>Asks for a user's <see cref="MembershipStatus"/>.</summary>
-internal sealed record RoomQuery(string Key, long Number, string User, bool WithState = false) : EntityRequest(Key, Number);
+internal sealed record RoomQuery(string Key, long Number, string User, bool WithState = false) : EntityRequest(Key, Number)
+{
+    public StatePart Part { get; init; }
+}
 
 /// <summary>A member is typing.</summary>
 internal sealed record RoomTyping(string Key, string User) : IEntitySignal;

@@ -73,4 +73,10 @@ public enum RoomRefusal
 
     /// <summary>A host has revoked the guest link by which the user has come.</summary>
     LinkRevoked,
+
+    /// <summary>The user is in the audience of a webinar, and cannot send.</summary>
+    NotOnStage,
+
+    /// <summary>Only a user who has raised their hand can be brought on stage.</summary>
+    NoRaisedHand,
 }

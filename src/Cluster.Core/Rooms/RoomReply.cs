@@ -18,6 +18,9 @@ public sealed record RoomReply(RoomRefusal Refusal, long Seq, int Members)
     /// <summary>With <see cref="RoomRefusal.Filtered"/>: the filter's reason, for the user. Otherwise null.</summary>
     public string? Reason { get; init; }
 
+    /// <summary>With <see cref="RoomRefusal.Waiting"/>: when the conference opens, if it has not yet. Otherwise null.</summary>
+    public DateTimeOffset? Starts { get; init; }
+
     /// <summary>With a join: the first event that the user may read; 0 for the room's first. Programs are never given it.</summary>
     internal long ReadsFrom { get; init; }
 

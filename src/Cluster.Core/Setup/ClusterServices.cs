@@ -77,7 +77,10 @@ public static class ClusterServices
         });
         services.AddSingleton<IConferencePlacement, ConferencePlacement>();
         services.AddSingleton<IMediaCalls>(provider =>
-            new MediaCaller(provider.Node(), provider.Options().Media, provider.GetRequiredService<IChatHost>(), TimeProvider.System));
+        {
+            var host = provider.GetRequiredService<ChatHostFeature>().Host;
+            return new MediaCaller(provider.Node(), provider.Options().Media, host, host.Tell, TimeProvider.System);
+        });
     }
 
     private static void AddOperations(IServiceCollection services) => services
@@ -85,7 +88,8 @@ public static class ClusterServices
             new JobClient(provider.Node(), provider.GetRequiredService<JobsFeature>().Intake, provider.Options().Limits.AskTimeout))
         .AddSingleton<IGatewayNode>(provider => ActivatorUtilities.CreateInstance<GatewayNode>(provider, provider.Options()))
         .AddSingleton(provider => new AdminSources(
-            provider.Node(), provider.GetRequiredService<ControllerRegistry>(), provider.GetRequiredService<DiagnosticsFeature>(), provider.Options()))
+            provider.Node(), provider.GetRequiredService<ControllerRegistry>(), provider.GetRequiredService<DiagnosticsFeature>(),
+            ZoneLinks.Parse(provider.Options().Placement.Links)!, provider.Options()))
         .AddSingleton(provider => ActivatorUtilities.CreateInstance<Actions>(provider, provider.GetRequiredService<ChatHostFeature>().Host))
         .AddSingleton<Audit>()
         .AddSingleton<UserDataClient>()

@@ -76,7 +76,7 @@ internal static class CoreFeatures
         roomJournal.IsAway = () => state.Membership?.StoreFault is not null || diagnostics.IsUnfenced;
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
         state.Capabilities.UnionWith([ConferenceWire.Guests, EntityBatch.Capability, FeedFeature.Capability, ReadNews.Capability]);
-        state.Capabilities.Add(FileStores.Capability);
+        state.Capabilities.UnionWith([FileStores.Capability, ConferenceWire.Stages]);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
             .WithCustomSerializer(
                 "actorcluster", [typeof(IWire)],

@@ -38,6 +38,8 @@ function duration(seconds) {
 }
 
 /** @type {Record<string, { label: () => string, format: (value: number) => string }>} */
+const megabits = formatter({ style: 'unit', unit: 'megabit-per-second', maximumFractionDigits: 1 });
+
 export const FIGURES = {
   uptimeSeconds: { label: () => t('Uptime'), format: duration },
   connections: { label: () => t('Connections'), format: plain },
@@ -49,6 +51,8 @@ export const FIGURES = {
   freeDiskMb: { label: () => t('Free disk'), format: size },
   lagBytes: { label: () => t('Lag'), format: formatter({ style: 'unit', unit: 'byte' }) },
   lagMs: { label: () => t('Latency of commits'), format: milliseconds },
+  linkMbit: { label: () => t('Traffic between zones'), format: megabits },
+  capacityMbit: { label: () => t('Capacity'), format: megabits },
 };
 
 /**

@@ -90,7 +90,7 @@ function draw() {
   $('further').disabled = !page.next;
   for (const table of all(`[data-part=${part}] table`)) {
     const name = table.dataset.rows;
-    const rows = (PAGED.includes(name) ? page : overview)[name];
+    const rows = (PAGED.includes(name) || part === 'conferences' ? page : overview)[name];
     if (rows) fill(table, rows, row => DEEDS[name]?.(row, members) ?? [], ask);
   }
 }

@@ -21,7 +21,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
     {
         Rejection.BadCommand or "BadRoomName" or "DataTooDeep" or "TextTooLong" or "FileEmpty" or "FileCutOff" => 400,
         "NoUser" or "Expired" => 401,
-        "ForeignOrigin" or "NotInRoom" or "NotAllowed" or "NotInvited" or "Removed" or "NotHost" or "Locked" or "Blocked" => 403,
+        "ForeignOrigin" or "NotInRoom" or "NotAllowed" or "NotInvited" or "Removed" or "NotHost" or "Locked" or "Blocked" or "NotOnStage" => 403,
         "NoSuchMessage" or "NoSuchFile" or "NobodyThere" or "UnknownUser" or "NotFound" => 404,
         "DataTooLarge" or "BodyTooLarge" or "FileTooLarge" => 413,
         "NotJson" => 415,
@@ -70,6 +70,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
             w.WriteString("code", rejection.Code);
             w.WriteBoolean("retry", rejection.RetryAfterMs is not null);
             if (rejection.RetryAfterMs is { } delay) w.WriteNumber("afterMs", delay);
+            if (rejection.Starts is { } starts) w.WriteNumber("starts", starts.ToUnixTimeMilliseconds());
         })).ConfigureAwait(false);
     }
 }

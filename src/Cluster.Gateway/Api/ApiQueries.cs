@@ -60,8 +60,8 @@ internal static class ApiQueries
         var room = await call.RoomAsync().ConfigureAwait(false);
         if (ConferenceKey.Is(room))
         {
-            var (state, head) = await call.AskAsync(new ConferenceStateRequest(room)).ConfigureAwait(false);
-            await call.ReplyAsync(w => ConferenceFrames.WriteState(w, state, head)).ConfigureAwait(false);
+            var (state, status) = await call.AskAsync(new ConferenceStateRequest(room)).ConfigureAwait(false);
+            await call.ReplyAsync(w => ConferenceFrames.WriteState(w, state, status, call.Caller.User)).ConfigureAwait(false);
             return;
         }
         var info = await call.AskAsync(new RoomInfoRequest(room)).ConfigureAwait(false);

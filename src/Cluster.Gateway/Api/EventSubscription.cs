@@ -14,6 +14,8 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     private volatile Rejection? _end;
     private long _at = start.At;
 
+    private static TimeSpan Now => TimeProvider.System.GetElapsedTime(0);
+
     /// <summary>A whole stream. It ends after <c>left</c>, or when the database has gone back and the client must resume.</summary>
     /// <exception cref="ApiProblem">Before the first event: the user may not read the room, or the node cannot serve.</exception>
     public static async IAsyncEnumerable<StreamEvent> StreamAsync(
@@ -48,11 +50,14 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
             var outcome = await ReadAsync(items, ItemsPerRead).AsTask().WaitAsync(stop).ConfigureAwait(false);
             foreach (var item in items.TakeWhile(_ => _end is null && !IsOutdated))
             {
+                if (TryHold(item, Now)) continue;
+                if (TakeHeld() is { } before) yield return EventOf(before);
                 _at = item.AtUnixMs;
                 yield return new StreamEvent("item", item.Seq, _at, ServerFrames.Item(Take(item)));
                 if (EndsWith(item)) _end ??= ReasonOf(item.Event);
             }
 
+            if (_end is null && Relay is not null && Now >= Held?.DueAt) yield return EventOf(TakeHeld()!);
             if (outcome == ReadOutcome.Skipped)
             {
                 _at = 0;
@@ -64,11 +69,13 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
             }
             else if (items.Count == 0)
             {
+                var dueIn = Held?.DueAt - Now;
+                await using var due = dueIn is null ? null : new Timer(_ => Wake(), null, dueIn > RetryAfter ? dueIn.Value : RetryAfter, Timeout.InfiniteTimeSpan);
                 await _wakeUps.Reader.ReadAsync(stop).ConfigureAwait(false);
             }
         }
 
-        if (_end is { } reason) yield return StreamEvent.Mark(StreamEvent.Left, After, _at, reason);
+        if (_end is { } reason) yield return StreamEvent.Mark(StreamEvent.Left, Held?.From - 1 ?? After, _at, reason);
     }
 
     public override void RoomChanged(RoomRelay relay) => Wake();
@@ -80,4 +87,6 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         _end ??= reason;
         Wake();
     }
+
+    private StreamEvent EventOf(AudienceDigest digest) => new("item", digest.Seq, _at = digest.AtUnixMs, digest.Encode());
 }

@@ -69,7 +69,8 @@ internal static class CommandBindings
         ["ping"] = new(To.Nobody),
         ["schedule"] = new RoomBinding(To.Conference, (user, f) => new ConferenceCommand.Schedule(user, f.Conference!.Plan!)),
         ["reschedule"] = new RoomBinding(To.Conference, (user, f) => new ConferenceCommand.Reschedule(user, f.Conference!.Plan!.Starts)),
-        ["state"] = new QueryBinding<(ConferenceState State, long Head)>(To.Conference, (room, _) => new ConferenceStateRequest(room!), WriteState),
+        ["state"] = new QueryBinding<(ConferenceState State, MembershipStatus Status)>(
+            To.Conference, (room, _) => new ConferenceStateRequest(room!), WriteState),
         ["guestLink"] = new QueryBinding<(string Token, DateTimeOffset Expires)>(To.Conference, GuestLinkOf, WriteGuestLink),
         ["publish"] = MediaCall(),
         ["subscribe"] = MediaCall(),
@@ -146,9 +147,9 @@ internal static class CommandBindings
         UserFrames.WriteUnknown(json, asked.Frame.Unknown);
     }
 
-    private static void WriteState(Utf8JsonWriter json, (ConferenceState State, long Head) known, QueryContext asked)
+    private static void WriteState(Utf8JsonWriter json, (ConferenceState State, MembershipStatus Status) known, QueryContext asked)
     {
-        ConferenceFrames.WriteState(json, known.State, known.Head);
+        ConferenceFrames.WriteState(json, known.State, known.Status, asked.Caller.User);
         MediaFields.Write(json, asked.Dispatcher.Media?.IceServersFor(asked.Caller.User) ?? []);
     }
 }

@@ -29,10 +29,9 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
 
     private static ConferenceFields? Schedule(JsonElement root, MediaKinds media, out string why)
     {
-        why = "starts is a time in ms since 1970, expected and peopleMax are numbers, lobby is true or false.";
+        why = "starts is a time in ms since 1970, expected and peopleMax are numbers, lobby and webinar are true or false.";
         if (!TryNumber(root, "starts", -1, out var starts) || !TryNumber(root, "expected", 0, out var expected) || !TryNumber(root, "peopleMax", Conference.PeopleMax, out var peopleMax)) return null;
-        var hasLobby = root.TryGetProperty("lobby", out var lobby) && lobby.ValueKind != JsonValueKind.Null;
-        if (hasLobby && lobby.ValueKind is not (JsonValueKind.True or JsonValueKind.False)) return null;
+        if (!TryFlag(root, "lobby", out var hasLobby) || !TryFlag(root, "webinar", out var isWebinar)) return null;
         if (starts < -1 || starts > DateTimeOffset.MaxValue.ToUnixTimeMilliseconds()) return null;
         var plan = new ConferencePlan
         {
@@ -40,10 +39,18 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
             Expected = (int)Math.Clamp(expected, -1, int.MaxValue),
             PeopleMax = (int)Math.Clamp(peopleMax, 0, int.MaxValue),
             Media = media,
-            HasLobby = hasLobby && lobby.GetBoolean(),
+            HasLobby = hasLobby,
+            IsWebinar = isWebinar,
         };
         why = plan.Fault() ?? "";
         return why.Length > 0 ? null : new ConferenceFields(plan, default, "", media);
+    }
+
+    private static bool TryFlag(JsonElement root, string name, out bool isSet)
+    {
+        var kind = root.TryGetProperty(name, out var value) ? value.ValueKind : JsonValueKind.Null;
+        isSet = kind == JsonValueKind.True;
+        return kind is JsonValueKind.True or JsonValueKind.False or JsonValueKind.Null;
     }
 
     private static bool TryText(JsonElement root, string name, out string text)

@@ -16,7 +16,7 @@ internal sealed class FieldCheck
     public static readonly ImmutableArray<string> Addresses = ["room", "conference", "private", "direct"];
 
     private static readonly string[] s_envelope = ["op", "id", "cmd", "prev", "key", .. Addresses];
-    private static readonly string[] s_plan = ["starts", "expected", "peopleMax", "lobby", "media"];
+    private static readonly string[] s_plan = ["starts", "expected", "peopleMax", "lobby", "webinar", "media"];
     private static readonly string[] s_filters = ["since", "until", "author"];
 
     /// <summary>The fields that each command reads beside its address. Any other command is not checked.</summary>

@@ -18,6 +18,7 @@ internal static class Mistakes
         ["expires"] = "until",
         ["expiresat"] = "until",
         ["haslobby"] = "lobby",
+        ["iswebinar"] = "webinar",
         ["isoff"] = "off",
         ["query"] = "text",
         ["q"] = "text",

@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
@@ -122,7 +123,7 @@ internal static class ServerFrames
     /// <summary>The ok of a leave whose room's last items were not shown.</summary>
     public static byte[] Cut(byte[] ok) => [.. ok.AsSpan(0, ok.Length - 1), .. ",\"cut\":true}"u8];
 
-    public static byte[] Error(long id, string code, string message, bool retry, int? afterMs = null) => Write(w =>
+    public static byte[] Error(long id, string code, string message, bool retry, int? afterMs = null, DateTimeOffset? starts = null) => Write(w =>
     {
         w.WriteString("op", "err");
         w.WriteNumber("id", id);
@@ -130,10 +131,11 @@ internal static class ServerFrames
         w.WriteString("message", message);
         w.WriteBoolean("retry", retry);
         if (afterMs is > Failures.AnyPause and var after) w.WriteNumber("afterMs", after);
+        if (starts is not null) w.WriteNumber("starts", starts.Value.ToUnixTimeMilliseconds());
     });
 
     public static byte[] Error(long id, Rejection rejection) =>
-        Error(id, rejection.Code, rejection.Message, retry: rejection.RetryAfterMs is not null, rejection.RetryAfterMs);
+        Error(id, rejection.Code, rejection.Message, retry: rejection.RetryAfterMs is not null, rejection.RetryAfterMs, rejection.Starts);
 
     public static byte[] Left(string room, Rejection reason) => Write(w =>
     {
@@ -176,8 +178,8 @@ internal static class ServerFrames
         w.WriteString("user", item.Event.User);
         item.Event.Describe().Write(w);
         // The count is unchanged if the user was only invited.
-        if (item is { Event: ManagedEvent { Act: RoomAct.Remove or RoomAct.Ban }, MembersAfter: { } members })
-            w.WriteNumber("members", members);
+        var removes = item.Event is ManagedEvent { Act: RoomAct.Remove or RoomAct.Ban } or ConferenceEvent.Did { Act: ConferenceAct.Remove };
+        if (removes && item.MembersAfter is { } members) w.WriteNumber("members", members);
         w.WriteNumber("at", item.AtUnixMs);
     });
 

@@ -48,7 +48,10 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// <summary>Of the membership that is streamed.</summary>
     public RoomAccess Access { get; set; } = start.Access;
 
-    /// <summary>The cursor: the last sequence number that the client was given.</summary>
+    /// <summary>What the cursor has passed and the client is yet to get; null for nothing.</summary>
+    public AudienceDigest? Held { get; private set; }
+
+    /// <summary>The cursor: the last sequence number that the client was given, or that is <see cref="Held"/>.</summary>
     public long After { get; set; } = start.Access.Clamp(start.After);
 
     /// <summary>Null while nothing may be shown: before it is open, during a recheck, and after its end.</summary>
@@ -123,7 +126,28 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     public RoomItem Take(RoomItem item)
     {
         After = item.Seq;
-        return Access.Shown(item);
+
+        // Clients of every release reconnect their media after a placed item.
+        return item.Event is ConferenceEvent.Assigned { IsMove: true } moved && moved.User == User
+            ? item with { Event = new ConferenceEvent.Placed(moved.Server), Encoded = null }
+            : Access.Shown(item);
+    }
+
+    /// <summary>In place of <see cref="Take"/>: adds an item to <see cref="Held"/> if it is about another member of an audience.</summary>
+    public bool TryHold(RoomItem item, TimeSpan now)
+    {
+        if (!item.Event.IsOfAudience || item.Event.User == User) return false;
+        Held = (Held ?? new AudienceDigest(item.Seq, now)).With(item);
+        After = item.Seq;
+        return true;
+    }
+
+    /// <summary>Send it before any later item, and when it is due.</summary>
+    public AudienceDigest? TakeHeld()
+    {
+        var held = Held;
+        Held = null;
+        return held;
     }
 
     /// <summary>Whether an item ends the membership. It is the last one that the user gets.</summary>
@@ -132,7 +156,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// <summary>What the client is told when this event has ended the membership.</summary>
     public Rejection ReasonOf(RoomEvent? last) => last switch
     {
-        LeftEvent { IsReplaced: true } => new("OtherDevice", $"You have joined {RoomKey.Describe(room)} on another device."),
+        LeftEvent { IsReplaced: true } => Rejections.OtherDevice(room),
         ConferenceEvent.Did { Act: ConferenceAct.End } => Rejections.Of(RoomRefusal.Ended, room),
         ConferenceEvent.Did or ManagedEvent => Rejections.Of(RoomRefusal.Removed, room),
         _ => new(nameof(RoomRefusal.NotInRoom), $"You left {RoomKey.Describe(room)} on another connection."),
@@ -187,6 +211,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         }
 
         After = upTo;
+        Held = null;
         return ReadOutcome.Skipped;
     }
 

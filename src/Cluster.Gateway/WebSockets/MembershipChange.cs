@@ -30,7 +30,7 @@ internal sealed class MembershipChange
     }
 
     /// <summary>A connection that streams a conference is in the call already, and must not take it over from itself.</summary>
-    public ulong Device => _stay.IsLeave || Subscriptions.Has(Room) ? 0 : (ulong)_session.SignIn.Client.Value;
+    public ulong Device => _stay.IsLeave || Subscriptions.Has(Room) ? 0 : _session.SignIn.Device;
 
     private string Room => _command.Room!;
 

@@ -121,8 +121,17 @@ internal sealed class SessionResumes(GatewaySession session)
         var position = resumed.After == 0 ? new StreamPosition(StreamPosition.OwnJoin) : new StreamPosition(resumed.After, resumed.At);
         var (start, rejection) = await session.Subscriber.FindStartAsync(session.Names.KeyOf(room)!, position with { Newest = resumed.Newest })
             .ConfigureAwait(false);
+        if (rejection is null && await WasTakenOverAsync(resumed, start).ConfigureAwait(false)) return Rejections.OtherDevice(room);
         if (rejection is null) session.Subscriptions.Open(room, start, resumed);
         return rejection is { Code: nameof(RoomRefusal.NotInRoom) } ? Rejections.Of(RoomRefusal.NotInRoom, room) : rejection;
+    }
+
+    /// <summary>The user has joined on another device while this one was offline. The stream would go on as if that stay were its own.</summary>
+    private async Task<bool> WasTakenOverAsync(ResumedRoom resumed, StreamStart start)
+    {
+        if (!ConferenceKey.Is(resumed.Room) || resumed.After == 0 || resumed.After >= start.Access.Since) return false;
+        var standing = await session.Gateway.Host.OwnStateAsync(session.Names.KeyOf(resumed.Room)!, session.User).ConfigureAwait(false);
+        return standing.Conference?.Find(session.User) is { Device: not 0 and var device } && device != session.SignIn.Device;
     }
 
     /// <summary>False while a leave is under way.</summary>

@@ -19,6 +19,9 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
 
     public ClientId Client { get; private set; }
 
+    /// <inheritdoc cref="Rooms.JoinCommand.Device" />
+    public ulong Device => (ulong)Client.Value;
+
     /// <summary>No notification may come before the welcome.</summary>
     public bool IsWelcomed => _isWelcomed;
 

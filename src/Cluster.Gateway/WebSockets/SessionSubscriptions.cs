@@ -204,6 +204,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
                 cursor.After = turn.Seq;
                 cursor.Access = turn.Access;
                 cursor.HeldSince = null;
+                cursor.TakeHeld();
                 isAgain = true;
             }
 

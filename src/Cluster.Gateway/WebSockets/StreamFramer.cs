@@ -42,10 +42,11 @@ internal sealed class StreamFramer(GatewaySession session)
         }
 
         var after = cursor.After;
+        var hasHeld = cursor.Held is not null;
         var hasFrame = Write(cursor, end);
-        if (hasFrame) Share(cursor, after);
+        if (hasFrame && !hasHeld) Share(cursor, after);
         var mayHaveMore = outcome == ReadOutcome.Behind || _items.Count == ItemsPerFrame || Frame.Length >= GatewayLimits.FrameBytesSoft;
-        if (outcome == ReadOutcome.Skipped || (hasFrame && mayHaveMore)) session.Writer.MarkDirty(cursor);
+        if (outcome == ReadOutcome.Skipped || (cursor.After > after && mayHaveMore)) session.Writer.MarkDirty(cursor);
 
         // A session that falls silent keeps no items, and no room for many.
         _items.Clear();
@@ -86,6 +87,8 @@ internal sealed class StreamFramer(GatewaySession session)
             }
 
             var item = _items[i++];
+            if (item.Event.IsOfAudience && cursor.TryHold(item, session.Now)) continue;
+            AddHeld(cursor);
             Frame.Add(cursor.Prefix, ServerFrames.Item(cursor.Take(item)));
             cursor.HeldSince = null;
             if (!cursor.EndsWith(item)) continue;
@@ -93,9 +96,15 @@ internal sealed class StreamFramer(GatewaySession session)
             break;
         }
 
+        if (cursor.Held is { } held && cursor.Relay is not null && (session.Now >= held.DueAt || end != long.MaxValue)) AddHeld(cursor);
         if (Frame.Length == 0) return false;
         Frame.Close();
         return true;
+    }
+
+    private void AddHeld(RoomCursor cursor)
+    {
+        if (cursor.TakeHeld() is { } digest) Frame.Add(cursor.Prefix, digest.Encode());
     }
 
     /// <summary>A run that may still grow waits a second, so that a burst becomes one digest. A message after it ends it at once.</summary>

@@ -15,7 +15,7 @@ type Open<Known extends string> = Known | (string & {});
 
 export type ItemKind = Open<
   | 'message' | 'edited' | 'deleted' | 'reacted' | 'pinned' | 'created' | 'joined' | 'left' | 'digest' | 'did' | 'data' | 'blocked'
-  | 'erased' | 'scheduled' | 'waits' | 'placed'>;
+  | 'erased' | 'scheduled' | 'waits' | 'placed' | 'assigned'>;
 
 export type ErrorCode = Open<
   | 'NoUser' | 'OtherUser' | 'Expired' | 'ForeignOrigin' | 'Unreachable' | 'Disposed' | 'ClientReset' | 'HandlerFailed' | 'TooManyWaiting'
@@ -103,6 +103,8 @@ export interface Item {
   whom?: string;
   media?: MediaKind[];
   node?: string | null;
+  /** In a webinar: whether the participants see `whom` by name from now on. */
+  listed?: boolean;
 }
 
 export interface Message extends Item {
@@ -195,6 +197,8 @@ export type ConnectionChange =
 export class ClusterClientError extends Error {
   constructor(code: ErrorCode, message: string, options?: { cause?: unknown });
   code: ErrorCode;
+  /** With `Waiting`: when the conference opens, as Unix time in milliseconds. Absent if it has opened. */
+  starts?: number;
 }
 
 /** Fails over and resumes without losing, duplicating or reordering items. Commands reject with a `ClusterClientError`. */

@@ -376,7 +376,7 @@ export class ClusterClient {
     const socket = this.#socket;
     for (const effect of effects) {
       if (effect.send) socket?.send(JSON.stringify(effect.send));
-      else if (effect.complete && effect.answer.code) effect.complete.reject(new ClusterClientError(effect.answer.code, effect.answer.message));
+      else if (effect.complete && effect.answer.code) effect.complete.reject(rejectionOf(effect.answer));
       else if (effect.complete) effect.complete.resolve(effect.answer);
       else if (effect.reset) effect.reset.reject(new ClusterClientError('ClientReset', `Whether '${effect.reset.kind}' took effect is unknown: the session was lost.`));
       else if (effect.deliver) this.#raise(() => this.#listenerOf(effect.deliver.room).onItems(effect.deliver.items));
@@ -457,4 +457,8 @@ export class ClusterClient {
     }, ms);
     this.#timers.add(timer);
   }
+}
+
+function rejectionOf({ code, message, starts }) {
+  return Object.assign(new ClusterClientError(code, message), starts && { starts });
 }

@@ -4,7 +4,7 @@ import type { ClusterClient, ErrorCode, HistoryPage, MediaKind, Message, Message
 
 export type ConferenceAction =
   | 'start' | 'end' | 'lock' | 'unlock' | 'pin' | 'unpin' | 'admit' | 'remove' | 'host' | 'unhost'
-  | 'mute' | 'unmute' | 'hand' | 'unhand' | 'send' | 'invite' | 'revokeLinks';
+  | 'mute' | 'unmute' | 'hand' | 'unhand' | 'send' | 'invite' | 'revokeLinks' | 'stage' | 'unstage';
 
 export interface ConferencePlan {
   /** Unix time in milliseconds. */
@@ -13,6 +13,8 @@ export interface ConferencePlan {
   /** 1 to 1,000. */
   peopleMax?: number;
   lobby?: boolean;
+  /** Only hosts and those whom they bring on stage can send. */
+  webinar?: boolean;
   media?: readonly MediaKind[];
 }
 
@@ -20,6 +22,8 @@ export interface Participant {
   muted: boolean;
   hand: boolean;
   media: MediaKind[];
+  /** A host has brought the participant on the stage of a webinar. */
+  stage?: true;
 }
 
 /** The audio and video of a conference. Broken connections are restored automatically. */
@@ -35,7 +39,7 @@ export interface ConferenceMedia {
   simulcast: boolean;
   /** Plays what the browser has blocked. Call it from a click or a key press. */
   resume(): Promise<void>;
-  /** Sets the tracks that the user sends. Null stops one; kinds that are absent stay as they are. */
+  /** Sets the tracks that the user sends. Null stops one; kinds that are absent stay as they are. In an audience they wait. */
   send(tracks: Partial<Record<MediaKind, MediaStreamTrack | null>>): Promise<void>;
 }
 
@@ -46,13 +50,17 @@ export class Conference {
   readonly name: string;
   /** The sequence number of the user's join. */
   readonly since: number;
+  /** Of a webinar's audience, only the user and those with a raised hand. */
   readonly people: ReadonlyMap<string, Participant>;
+  /** The number of all participants. In a large webinar it may be 30 s old. */
+  readonly count: number;
+  readonly webinar: boolean;
   readonly hosts: ReadonlySet<string>;
   readonly waiting: ReadonlySet<string>;
   readonly locked: boolean;
   readonly pinned: boolean;
   readonly ended: boolean;
-  /** The node that carries the media. */
+  /** The node that carries the user's media. */
   readonly node: string | null;
   /** The kinds of media that are allowed. */
   readonly media: readonly MediaKind[];
@@ -69,6 +77,8 @@ export class Conference {
   /** The conference has ended, a host has removed the user, the user has joined on another device, or the client has ended. */
   onEnded: (code: ErrorCode, message: string) => void;
 
+  /** False for the audience of a webinar. Without an argument, of the user. */
+  maySend(user?: string): boolean;
   schedule(plan?: ConferencePlan): Promise<Sequenced>;
   /** Begins the next meeting of a conference that has ended, with the settings of the last. For hosts. */
   reopen(): Promise<Sequenced>;
@@ -76,8 +86,11 @@ export class Conference {
   guestLink(until?: Date | number): Promise<{ token: string; until: number }>;
   /** Moves the start. Without a time, the conference opens at once. */
   reschedule(starts?: Date | number): Promise<Sequenced>;
-  /** Resolves when the user is admitted. `onWaiting` is called once if they have to wait. */
-  join(onWaiting?: (message: string) => void): Promise<void>;
+  /**
+   * Resolves when the user is admitted. `onWaiting` is called if they have to wait, and again when the start changes or has come.
+   * `starts` is Unix time in milliseconds, and absent once the conference has opened.
+   */
+  join(onWaiting?: (message: string, starts?: number) => void): Promise<void>;
   leave(): Promise<void>;
   say(text: string, content?: MessageContent): Promise<Sequenced>;
   delete(seq: number): Promise<Sequenced>;

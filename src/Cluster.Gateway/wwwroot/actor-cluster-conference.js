@@ -18,6 +18,7 @@ export class Conference {
   #early = [];
   #isIn = false;
   #wants = 0;
+  #stateSeq = 0;
 
   /** user: whose name it is that the server knows; the client's own by default. */
   constructor(client, name, user = client.user) {
@@ -25,8 +26,11 @@ export class Conference {
     this.#user = user;
     /** Sequence since which this user is in it: what was said before is in the history, what is said after it comes to onMessage. */
     this.since = 0;
-    /** user: {muted, hand, media}, the earliest first. */
+    /** user: {muted, hand, media, stage}, the earliest first. Of a webinar's audience, only this user and those with a raised hand. */
     this.people = new Map();
+    /** The number of all participants, with a webinar's audience. */
+    this.count = 0;
+    this.webinar = false;
     this.hosts = new Set();
     this.waiting = new Set();
     this.locked = false;
@@ -55,13 +59,16 @@ export class Conference {
     this.streams = new ConferenceMedia(this, this.#calls, user);
   }
 
-  /** Makes it, with this user its host. {starts, expected, peopleMax, lobby, media} */
+  /** Whether a participant can send: everybody can, but for the audience of a webinar. */
+  maySend(user = this.#user) { return !this.webinar || this.hosts.has(user) || this.people.get(user)?.stage === true; }
+
+  /** Makes it, with this user its host. {starts, expected, peopleMax, lobby, webinar, media} */
   schedule(plan = {}) { return this.#calls.schedule(plan); }
 
   /** Begins the next meeting of a conference that has ended, as a host, with the settings of the last. */
   async reopen() {
-    const { expected, peopleMax, lobby, media } = await this.#calls.state();
-    return this.schedule({ expected, peopleMax, lobby, media });
+    const { expected, peopleMax, lobby, webinar, media } = await this.#calls.state();
+    return this.schedule({ expected, peopleMax, lobby, webinar, media });
   }
 
   /** Makes a link for people without an account, as a host. It expires after a day, or at `until`. */
@@ -70,18 +77,18 @@ export class Conference {
   /** Moves the start, as a host; without a time it opens at once. */
   reschedule(starts) { return this.#calls.reschedule({ starts: starts && +starts }); }
 
-  /** Fulfilled when the user is in: where there is a lobby, when a host has let him in. onWaiting(message) is called once if the user must wait. */
+  /** Fulfilled when the user is in: where there is a lobby, when a host has let him in. onWaiting(message, starts) is called if the user must wait, and again when the start changes or has come. */
   async join(onWaiting = () => {}) {
     const turn = ++this.#wants;
-    for (let waits = false; turn === this.#wants; await new Promise(done => setTimeout(done, LOBBY_PAUSE_MS))) {
+    for (let told = null; turn === this.#wants; await new Promise(done => setTimeout(done, LOBBY_PAUSE_MS))) {
       try {
         this.since = (await this.#calls.join()).seq;
         await this.#begin();
         return;
       } catch (error) {
         if (error.code !== 'Waiting') throw error;
-        if (!waits) onWaiting(error.message);
-        waits = true;
+        if (told !== error.starts) onWaiting(error.message, error.starts);
+        told = error.starts;
       }
     }
   }
@@ -98,7 +105,7 @@ export class Conference {
   /** Deletes a message of its chat: the user's own, or as a host any. */
   delete(seq) { return this.#calls.delete({ seq }); }
 
-  /** start, end, lock, unlock, invite, admit, remove, host, unhost, mute, unmute, hand, unhand, or send with what is sent from now on. */
+  /** start, end, lock, unlock, invite, admit, remove, host, unhost, mute, unmute, hand, unhand, stage, unstage, or send with what is sent from now on. */
   do(act, { whom, media } = {}) { return this.#calls.do({ act, ...(whom && { whom }), ...(media && { media }) }); }
 
   history(after, limit) { return this.#calls.history({ after, limit }); }
@@ -110,8 +117,10 @@ export class Conference {
     this.hosts = new Set(state.hosts);
     this.waiting = new Set(state.waiting);
     Object.assign(this, { locked: state.locked, ended: state.ended, pinned: state.pinned === true, media: state.media, node: state.node ?? null });
+    Object.assign(this, { webinar: state.webinar === true, count: state.members ?? this.people.size });
     this.#isIn = true;
-    for (const item of this.#early.splice(0)) if (item.seq > state.seq) this.#apply(item);
+    this.#stateSeq = state.seq;
+    for (const item of this.#early.splice(0)) this.#apply(item);
     this.streams.begin(state.iceServers);
     this.onChange();
   }
@@ -128,15 +137,23 @@ export class Conference {
     this.onChange();
   }
 
-  #apply({ kind, user, act, whom, media, node }) {
+  #apply({ seq, kind, user, act, whom, media, node, listed, members }) {
+    if (seq <= this.#stateSeq) return;
     if (kind === 'created' || kind === 'joined') {
       this.waiting.delete(user);
+      if (!this.people.has(user)) this.count++;
       this.people.set(user, { muted: false, hand: false, media: [] });
       if (kind === 'created') this.hosts.add(user);
     } else if (kind === 'waits') this.waiting.add(user);
     else if (kind === 'left') this.#gone(user);
+    else if (kind === 'digest') this.count = members;
+    else if (kind === 'assigned' && user === this.#user) this.node = node; // A move to another server comes as a placed item.
     else if (kind === 'did') {
+      if (listed && !this.people.has(whom)) this.people.set(whom, { muted: false, hand: false, media: [] });
       this.#did(act, whom, media);
+      if (!this.maySend(whom) && this.people.has(whom)) Object.assign(this.people.get(whom), { muted: false, media: [] });
+      if (listed === false && whom !== this.#user) this.people.delete(whom);
+      if (members > 0) this.count = members;
       if (act === 'mute' && whom === this.#user && user !== whom) this.onMuted();
     } else if (kind === 'placed') {
       this.node = node;
@@ -159,6 +176,8 @@ export class Conference {
     else if (!person) return;
     else if (act === 'mute' || act === 'unmute') person.muted = act === 'mute';
     else if (act === 'hand' || act === 'unhand') person.hand = act === 'hand';
+    else if (act === 'stage') Object.assign(person, { stage: true, hand: false });
+    else if (act === 'unstage') delete person.stage;
     else if (act === 'send') {
       person.media = media;
       this.streams.renew();
@@ -166,7 +185,7 @@ export class Conference {
   }
 
   #gone(user) {
-    this.people.delete(user);
+    if (this.people.delete(user)) this.count--;
     this.waiting.delete(user);
   }
 

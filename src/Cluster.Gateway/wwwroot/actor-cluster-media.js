@@ -1,6 +1,7 @@
 // Audio and video of a conference in a browser: what this user sends, and what he receives from the others. Knows no page.
 // Whatever breaks, a connection, the media server, its node, is begun anew by itself; until then the last picture stays.
 
+import { Silence, reportedAt } from './actor-cluster-silence.js';
 import { PictureSizes, cameraEncodings, packetsOf } from './actor-cluster-sizes.js';
 
 const PICTURES_MAX = 9; // So many a person receives: screens first, then the cameras of whoever spoke last.
@@ -35,6 +36,8 @@ export class ConferenceMedia {
   };
   #listening = null;
   #sizes = new PictureSizes();
+  #silence = { send: new Silence(), receive: new Silence() };
+  #maySend = true;
   #countedAt = 0;
   #lookedAt = '';
   #blocked = new Set();
@@ -78,6 +81,7 @@ export class ConferenceMedia {
     this.#leaveBehind(this.#sending);
     this.#giveUpReceiving();
     this.#sending = null;
+    this.#maySend = this.#conference.maySend();
     if (this.#tracks.size > 0) this.#jobs.send.run();
     this.#jobs.receive.run();
   }
@@ -90,6 +94,11 @@ export class ConferenceMedia {
 
   /** Somebody sends something else, or is gone. */
   look() {
+    if (this.#maySend !== this.#conference.maySend()) {
+      this.#maySend = !this.#maySend;
+      this.lose();
+      if (this.#tracks.size > 0) this.#jobs.send.run();
+    }
     for (const key of this.#shown.keys()) if (!this.#sends(...JSON.parse(key))) this.#show(key, null);
     if (this.#receiving && this.#receiving.wanted !== textOf(this.#wanted())) this.#jobs.receive.run();
   }
@@ -127,12 +136,9 @@ export class ConferenceMedia {
 
   /** One connection for all that is sent; a track that takes another's place needs no new offer. */
   async #send() {
+    if (!this.#maySend) return;
     const turn = this.#turn;
-    const sending = this.#sending ?? { senders: new Map(), pc: this.#connect(pc => {
-      if (this.#sending?.pc !== pc) return;
-      this.#sending = null;
-      this.#jobs.send.run();
-    }) };
+    const sending = this.#sending ?? { senders: new Map(), pc: this.#connect(pc => this.#sendAgain(pc)) };
     let isNew = this.#sending === null;
     try {
       for (const kind of KINDS) {
@@ -151,6 +157,7 @@ export class ConferenceMedia {
         await sending.pc.setRemoteDescription({ type: 'answer', sdp });
       }
       this.#stillIn(turn);
+      if (!this.#maySend) throw new Error('The user has left the stage meanwhile.');
     } catch (error) {
       sending.pc.close();
       if (this.#sending === sending) this.#sending = null;
@@ -172,11 +179,7 @@ export class ConferenceMedia {
       const isNew = offer.new || !pc;
       if (isNew) {
         this.#giveUpReceiving();
-        pc = this.#connect(failed => {
-          if (this.#receiving?.pc !== failed) return;
-          this.#giveUpReceiving();
-          this.#jobs.receive.run();
-        });
+        pc = this.#connect(failed => this.#receiveAgain(failed));
       }
       try {
         await pc.setRemoteDescription({ type: 'offer', sdp: offer.sdp });
@@ -206,6 +209,32 @@ export class ConferenceMedia {
     const wanted = new Set(streams.map(s => keyOf(s.user, s.kind)));
     for (const key of this.#shown.keys()) if (!wanted.has(key)) this.#show(key, null);
     if (offer.sections.length < streams.length) throw new StillMissing(); // Who says that he sends has sent his offer by then, and his pictures follow.
+  }
+
+  #sendAgain(failed) {
+    if (this.#sending?.pc !== failed) return;
+    this.lose();
+    this.#jobs.send.run();
+  }
+
+  #receiveAgain(failed) {
+    if (this.#receiving?.pc !== failed) return;
+    this.#giveUpReceiving();
+    this.#jobs.receive.run();
+  }
+
+  async #checkSending(pc) {
+    const isExpected = pc.connectionState === 'connected' && [...this.#tracks].some(([kind, track]) => kind !== 'screen' && track.readyState === 'live');
+    if (this.#silence.send.isTooLong(pc, await reportedAt(pc), isExpected, performance.now())) this.#sendAgain(pc);
+  }
+
+  /** A screen that does not change may send nothing, and a muted voice is not forwarded. */
+  async #checkReceiving(pc) {
+    const totals = await packetsOf(pc);
+    this.#sizes.count(totals, performance.now());
+    const flows = ({ user, kind }) => kind === 'camera' || (kind === 'audio' && !this.#conference.people.get(user).muted);
+    const isExpected = pc.connectionState === 'connected' && this.#wanted().some(flows);
+    if (this.#silence.receive.isTooLong(pc, totals.received, isExpected, performance.now())) this.#receiveAgain(pc);
   }
 
   /** Others see it until they have the next. */
@@ -283,9 +312,10 @@ export class ConferenceMedia {
     }
     for (const user of speaking) this.#lastSpoke.set(user, Date.now());
     this.onSpeaking(speaking);
-    if (this.#receiving?.pc && performance.now() - this.#countedAt >= COUNT_EVERY_MS) {
+    if (performance.now() - this.#countedAt >= COUNT_EVERY_MS) {
       this.#countedAt = performance.now();
-      packetsOf(this.#receiving.pc).then(totals => this.#sizes.count(totals, performance.now()), () => {}); // The connection has ended.
+      // They fail if the connection has ended.
+      Promise.allSettled([this.#receiving?.pc && this.#checkReceiving(this.#receiving.pc), this.#sending && this.#checkSending(this.#sending.pc)]);
     }
     const wanted = textOf(this.#wanted());
     if (wanted !== this.#lookedAt) this.look(); // Only on a change, which keeps the pauses between failed attempts.

@@ -46,7 +46,8 @@ export const itemOf = raw => ({
   ...(raw.type && { type: raw.type }),
   ...(raw.data !== undefined && { data: raw.data }),
   ...(raw.system === true && { system: true }),
-  ...(raw.kind === 'placed' && { node: raw.node ?? null }),
+  ...((raw.kind === 'placed' || raw.kind === 'assigned') && { node: raw.node ?? null }),
+  ...(raw.listed !== undefined && { listed: raw.listed }),
 });
 
 /** The stream of one room: what was delivered, what is held behind a gap. Says which items come next; asks nobody. */

@@ -286,7 +286,7 @@ export class ClientSession {
       if (opensRoom(command)) this.rooms.notOpened(command.room);
       if (command.kind === 'fill') this.rooms.notFilled(command, frame, effects);
       else if (command.kind === 'follow') this.entities.end(frame, effects);
-      else if (command.kind !== 'unfollow') effects.push({ complete: command, answer: { code: frame.code, message: frame.message ?? '' } });
+      else if (command.kind !== 'unfollow') effects.push({ complete: command, answer: { code: frame.code, message: frame.message ?? '', ...(frame.starts && { starts: frame.starts }) } });
     }
   }
 }

@@ -4,7 +4,7 @@ using ActorCluster.Media;
 namespace ActorCluster.Tests.Conferences;
 
 /// <summary>Does what it is asked, and keeps it.</summary>
-internal sealed class FakeMediaServer : IMediaServer
+internal class FakeMediaServer : IMediaServer
 {
     private readonly ConcurrentDictionary<string, Action<MediaEvent>> _rooms = new();
 
@@ -57,7 +57,7 @@ internal sealed class FakeMediaServer : IMediaServer
 
     public Task RemoveAsync(string room, string person, CancellationToken cancel = default) => Done($"remove {person}");
 
-    private void CheckRoom(string room)
+    protected void CheckRoom(string room)
     {
         if (!_rooms.ContainsKey(room)) throw new MediaException(MediaFailure.NotThere, $"There is no room {room}.");
     }

@@ -57,6 +57,38 @@ public sealed class MeetingTests
     }
 
     [Theory]
+    [InlineData("", "join bob", "joined bob (audience)")]
+    [InlineData("", "join ann", "joined ann")]
+    [InlineData("join bob", "send bob", "NotOnStage")]
+    [InlineData("join bob", "mute bob", "")]
+    [InlineData("join bob", "leave bob", "left bob (audience)")]
+    [InlineData("join bob", "stage ann bob", "NoRaisedHand")]
+    [InlineData("join bob", "hand bob", "hand bob (listed)")]
+    [InlineData("join bob", "host ann bob", "host bob (listed)")]
+    [InlineData("join bob; leave bob", "host ann bob", "host bob")]
+    [InlineData("join bob; hand bob", "leave bob", "left bob")]
+    [InlineData("join bob; hand bob", "unhand ann bob", "unhand bob (unlisted)")]
+    [InlineData("join bob; hand bob", "stage bob", "NotHost")]
+    [InlineData("join bob; hand bob", "stage ann bob", "stage bob (listed)")]
+    [InlineData("join bob; hand bob; stage ann bob", "send bob", "send bob")]
+    [InlineData("join bob; hand bob; stage ann bob", "unstage bob", "unstage bob (unlisted)")]
+    [InlineData("join bob; join eve; hand bob; stage ann bob", "unstage eve bob", "NotHost")]
+    [InlineData("join bob; hand bob; stage ann bob; send bob; unstage ann bob", "send bob", "NotOnStage")]
+    [InlineData("join bob; host ann bob; send bob; unhost ann bob", "send bob", "NotOnStage")]
+    [InlineData("join bob; hand bob; stage ann bob; mute bob; leave bob", "join bob", "joined bob (audience)")]
+    [InlineData("laptop bob; hand bob; stage ann bob; mute bob", "phone bob", "left bob, joined bob (audience), stage bob (listed), mute bob")]
+    public void In_a_webinar_only_the_stage_sends_and_the_audience_is_counted(string before, string command, string outcome) =>
+        Somebody_can_always_lead_it($"webinar ann; {before}; ".Replace("; ; ", "; ")[..^2], command, outcome);
+
+    [Theory]
+    [InlineData("small ann; postpone ann", 1)]
+    [InlineData("lobby ann; postpone ann", 1)]
+    [InlineData("lobby ann; postpone ann; start ann", null)]
+    [InlineData("lobby ann", null)]
+    public void A_user_who_waits_for_the_start_is_told_its_time(string before, int? day) =>
+        Assert.Equal(day is null ? null : DateTimeOffset.UnixEpoch.AddDays(day.Value), After($"{before}; join bob").Last.Reply!.Starts);
+
+    [Theory]
     [InlineData("join ann; join bob; end ann", 1)]
     [InlineData("join ann; join bob; leave bob; end ann", 1)]
     [InlineData("lobby ann; join bob; admit ann bob; join bob; end ann", 3)]
@@ -93,13 +125,15 @@ public sealed class MeetingTests
     }
 
     private static string Describe(StoredEvent stored) => stored.Event is ConferenceEvent.Did did
-        ? $"{did.Act} {did.Whom}".Trim().ToLowerInvariant()
-        : $"{stored.Event.Kind} {stored.Event.User}";
+        ? $"{did.Act} {did.Whom}{did.IsListed switch { true => " (listed)", false => " (unlisted)", null => "" }}".Trim().ToLowerInvariant()
+        : $"{stored.Event.Kind} {stored.Event.User}{(stored.Event.IsOfAudience ? " (audience)" : "")}";
 
     private static RoomCommand Parse(string command) => command.Split(' ') switch
     {
         ["small", var user] => new ConferenceCommand.Schedule(user, new() { PeopleMax = 2 }) { MayReopen = true },
         ["lobby", var user] => new ConferenceCommand.Schedule(user, new() { HasLobby = true }) { MayReopen = true },
+        ["webinar", var user] => new ConferenceCommand.Schedule(user, new() { IsWebinar = true }),
+        ["send", var user] => new ConferenceCommand.Do(user, ConferenceAct.Send, Sends: MediaKinds.Audio),
         ["postpone", var user] => new ConferenceCommand.Reschedule(user, DateTimeOffset.UnixEpoch.AddDays(1)),
         ["join", var user] => new JoinCommand(user),
         ["guest", var user, var link] => new JoinCommand(user) { GuestLink = long.Parse(link, System.Globalization.CultureInfo.InvariantCulture) },

@@ -6,7 +6,11 @@ namespace ActorCluster.Tests.Persistence;
 public sealed class ReleasedWireTests
 {
     /// <summary>Their bytes are held by the tests of their features until a release records them.</summary>
-    private static readonly string[] s_addedSince = ["room.erased.v1", "presence.reads.v1"];
+    private static readonly string[] s_addedSince =
+    [
+        "room.erased.v1", "presence.reads.v1", "conference.assigned.v1", "media.relay-call.v1", "media.relay-reply.v1",
+        "media.server-wanted.v1", "media.relay-failed.v1",
+    ];
 
     private static readonly string[] s_releases = ["54aa57a", "e811d33"];
 

@@ -30,7 +30,8 @@ public abstract class MediaRoomsTests : IAsyncDisposable
     private protected MediaRoomsTests(TestStore store)
     {
         _store = store;
-        foreach (var statement in (string[])[.. NodeSchema.Statements(store.Address), .. PlacementSchema.Statements(store.Address)]) store.Execute(statement);
+        string[] placement = [.. PlacementSchema.Statements(store.Address), .. PlacementSchema.ForRelays(store.Address)];
+        foreach (var statement in (string[])[.. NodeSchema.Statements(store.Address), .. placement]) store.Execute(statement);
     }
 
     public async ValueTask DisposeAsync()
@@ -46,6 +47,31 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         var nodes = await StartAsync("a", "b", "c");
         var placed = await Task.WhenAll(Enumerable.Range(0, 30).Select(i => nodes[i % 3].PlaceAsync(new PlacementRequest($"{i}", 5))));
         Assert.Equal(["a 10", "b 10", "c 10"], placed.CountBy(p => p.Node!).Select(n => $"{n.Key} {n.Value}").Order());
+    }
+
+    [Fact]
+    public async Task A_conference_on_two_servers_counts_on_both_until_it_is_released()
+    {
+        var nodes = await StartAsync("a", "b");
+        var relays = new Dictionary<string, int> { ["large"] = 7 };
+        Assert.Null((await nodes[0].PlaceAsync(new PlacementRequest("large", 30))).Node);
+        foreach (var life in (long[])[1, 2])
+            await nodes[0].ReportAsync(new MediaReport(life, MediaServerState.Serves, new Dictionary<string, MediaUse>()) { Relays = relays });
+        var home = await nodes[0].PlaceAsync(new PlacementRequest("large", 30));
+        Assert.True(home.HasRelays);
+
+        var people = Enumerable.Range(0, 30).Select(i => new Attendee($"user{i}", "", MediaUse.Expected(1))).ToList();
+        var assignment = await nodes[1].AssignAsync(new AssignmentRequest("large", home.IncarnationId, people));
+
+        Assert.Equal(assignment.Parts.Select(part => Math.Round(part.Units / 1_650, 6)), await LoadsAsync());
+        Assert.Equal(2, assignment.Parts.Length);
+        var draining = new MediaReport(3 - home.IncarnationId, MediaServerState.Drains, new Dictionary<string, MediaUse>()) { Relays = relays };
+        Assert.Equal("large", Assert.Single(await nodes[0].ReportAsync(draining)));
+        await nodes[0].ReleaseAsync("large", home.IncarnationId);
+        Assert.Equal([0, 0], await LoadsAsync());
+
+        async Task<IEnumerable<double>> LoadsAsync() =>
+            (await nodes[0].ExplainAsync(new PlacementRequest("other"))).Candidates.Select(node => Math.Round(node.Load, 6));
     }
 
     [Fact]

@@ -24,6 +24,8 @@ public class RoomWireTests
         ["room.joined.v1"] = ("0A03626F6218FBE4CA91AF3321080706050403020129181716151413121130053802", new StoredEvent(new JoinedEvent("bob"), At, Id, 2)),
         ["room.data.v1"] = ("0A01611805CA010174D2010137", new StoredEvent(new DataSetEvent("a", "t", "7"), 5, default, null)),
         ["room.pinned.v1"] = ("0A03616E6E1805880107900101", new StoredEvent(new PinnedEvent("ann", 7, IsOff: true), 5, default, null)),
+        ["conference.assigned.v1"] = ("0A03616E6E180338045A0A0A016E10021A037768797A04726F6D65900101E80101", new StoredEvent(
+            new ConferenceEvent.Assigned("ann", "rome", new("n", 2, "why")) { IsMove = true, IsOfAudience = true }, 3, default, 4)),
         ["room.erased.v1"] = ("0A03616E6E1805880107", new StoredEvent(new ErasedEvent("ann", UpTo: 7), 5, default, null)),
         ["room.blocked.v1"] = ("0A03616E6E1805900101", new StoredEvent(new BlockedEvent("ann", IsOff: true), 5, default, null)),
         ["room.left.v1"] = ("0A03626F6218FBE4CA91AF333800", new StoredEvent(new LeftEvent("bob"), At, default, 0)),

@@ -62,7 +62,50 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
         Task UntilAsync(int count) => Eventually.IsAsync($"{count} were told", () => ended.Count == count, () => string.Join(", ", ended));
     }
 
+    [Fact]
+    public async Task A_webinar_shows_its_audience_as_counts_and_its_stage_by_name()
+    {
+        await using var ann = await ChatUser.ConnectAsync("ann", shared.Url);
+        await using var bob = await ChatUser.ConnectAsync("bob", shared.Url);
+        await using var eve = await ChatUser.ConnectAsync("eve", shared.Url);
+        var (host, first, second) = (ann.Client.Conference(_name), bob.Client.Conference(_name), eve.Client.Conference(_name));
+        var toAnn = Follow(host);
+        await host.ScheduleAsync(new ConferencePlan { Webinar = true });
+        foreach (var conference in (ClientConference[])[host, first, second]) await conference.JoinAsync();
+
+        await Eventually.IsAsync("the host has the count", () => toAnn.Any(item => item.Members == 3), () => $"{toAnn.Count} items");
+        var refused = await Assert.ThrowsAsync<CommandRefusedException>(() => first.DoAsync("send", media: ["audio"]));
+        await first.DoAsync("hand");
+        var staged = await host.DoAsync("stage", "bob");
+
+        await Eventually.IsAsync("the host has all", () => toAnn.Any(item => item.Seq == staged), () => $"{toAnn.Count} items");
+        Assert.Equal(ErrorCodes.NotOnStage, refused.Code);
+        Assert.Equal(["hand", "stage"], toAnn.Where(item => item.Kind != RoomItemKind.Digest).Select(item => item.Deed?.Act));
+        var state = await host.StateAsync();
+        Assert.Equal((true, 3), (state.Webinar, state.Members));
+        Assert.Equal([("ann", false), ("bob", true)], state.People.Select(person => (person.User, person.Stage)));
+    }
+
+    [Fact]
+    public async Task A_user_who_waits_for_the_start_is_told_its_time()
+    {
+        await using var ann = await ChatUser.ConnectAsync("ann", shared.Url);
+        await using var bob = await ChatUser.ConnectAsync("bob", shared.Url);
+        var starts = DateTimeOffset.FromUnixTimeSeconds(DateTimeOffset.UtcNow.AddDays(3).ToUnixTimeSeconds());
+        await ann.Client.Conference(_name).ScheduleAsync(new ConferencePlan { Starts = starts });
+        var conference = bob.Client.Conference(_name);
+        var told = new TaskCompletionSource<DateTimeOffset?>();
+
+        var joining = conference.JoinAsync(() => told.SetResult(conference.Starts));
+
+        Assert.Equal(starts, await told.Task.WaitAsync(TimeSpan.FromSeconds(10)));
+        await ann.Client.Conference(_name).DoAsync("start");
+        await joining;
+        Assert.Null(conference.Starts);
+    }
+
     [Theory]
+    [InlineData("""{"op":"cmd","id":1,"cmd":"schedule","conference":"x","webinar":"yes"}""", "BadCommand", "webinar are true or false")]
     [InlineData("""{"op":"cmd","id":1,"cmd":"do","conference":"x","act":"fly"}""", "BadCommand", "act is one of start, end, lock")]
     [InlineData("""{"op":"cmd","id":1,"cmd":"do","room":"x","act":"lock"}""", "BadCommand", "do needs an act: one of invite, remove")]
     [InlineData("""{"op":"cmd","id":1,"cmd":"do","conference":"x","act":"send","media":["smell"]}""", "BadCommand", "media is a list of")]

@@ -12,12 +12,14 @@ internal sealed class JanusKeeper : IAsyncDisposable
     private readonly Func<CancellationToken, Task<JanusLife>> _begin;
     private readonly JanusTimes _times;
     private readonly JanusRooms _rooms;
+    private readonly RelayPorts? _ports;
     private readonly ILogger _log;
     private readonly Task _loop;
 
-    public JanusKeeper(Func<CancellationToken, Task<JanusLife>> begin, JanusRooms rooms, JanusTimes times, ILogger log)
+    public JanusKeeper(Func<CancellationToken, Task<JanusLife>> begin, JanusRooms rooms, RelayPorts? ports, JanusTimes times, ILogger log)
     {
         (_begin, _rooms, _times, _log) = (begin, rooms, times, log);
+        _ports = ports;
         _loop = Task.Run(RunAsync);
     }
 
@@ -42,7 +44,11 @@ internal sealed class JanusKeeper : IAsyncDisposable
             while (true)
             {
                 var since = TimeProvider.System.GetTimestamp();
-                var reason = await LiveAsync().ConfigureAwait(false);
+                if (await LiveAsync().ConfigureAwait(false) is not { } reason)
+                {
+                    _rooms.Lose("Janus was restarted."); // One may have been opened in the last moment.
+                    continue;
+                }
                 var next = pause.After(TimeProvider.System.GetElapsedTime(since));
                 _log.Away(_rooms.Lose(reason), reason, next);
                 await Task.Delay(next, _stop.Token).ConfigureAwait(false);
@@ -59,12 +65,13 @@ internal sealed class JanusKeeper : IAsyncDisposable
         }
     }
 
-    /// <summary>One life of Janus; returns why it ended.</summary>
-    private async Task<string> LiveAsync()
+    /// <summary>One life of Janus; returns why it ended, or null if it was ended to free its ports.</summary>
+    private async Task<string?> LiveAsync()
     {
         try
         {
             await using var life = await _begin(_stop.Token).ConfigureAwait(false);
+            _ports?.Forget();
             (Life, Trouble) = (life, null);
             _log.Serves(life.Process);
             try { return Trouble = await WatchAsync(life).ConfigureAwait(false); }
@@ -76,11 +83,18 @@ internal sealed class JanusKeeper : IAsyncDisposable
         }
     }
 
-    private async Task<string> WatchAsync(JanusLife life)
+    private async Task<string?> WatchAsync(JanusLife life)
     {
         var (answered, keptAlive) = (TimeProvider.System.GetTimestamp(), TimeProvider.System.GetTimestamp());
+        var hadRooms = answered;
         while (true)
         {
+            if (_rooms.All.Count > 0) hadRooms = TimeProvider.System.GetTimestamp();
+            if (life.Process != 0 && TimeProvider.System.GetElapsedTime(hadRooms) > _times.IdleBeforeRestart && _ports?.HasOpenPorts == true)
+            {
+                _log.Renews();
+                return null;
+            }
             if (await AnswersAsync(life).ConfigureAwait(false))
             {
                 answered = TimeProvider.System.GetTimestamp();

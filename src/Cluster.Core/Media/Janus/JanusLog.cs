@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Media.Janus;
@@ -28,4 +29,10 @@ internal static partial class JanusLog
 
     [LoggerMessage(1408, LogLevel.Error, "The loop that keeps Janus failed; this node carries no media until it starts again")]
     public static partial void Failed(this ILogger log, Exception cause);
+
+    [LoggerMessage(1409, LogLevel.Warning, "This node has no relays until it can open {Endpoint}: {Reason} Check Cluster:Media:RelayAddress")]
+    public static partial void NoRelays(this ILogger log, IPEndPoint endpoint, string reason);
+
+    [LoggerMessage(1410, LogLevel.Information, "Janus has no rooms and is restarted, because it keeps the ports of ended relays open")]
+    public static partial void Renews(this ILogger log);
 }

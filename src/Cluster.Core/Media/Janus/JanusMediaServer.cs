@@ -4,12 +4,13 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Media.Janus;
 
 /// <summary>Janus beside this node. Finds the room that a call is for and gives each call its deadline.</summary>
-internal sealed class JanusMediaServer : IMediaServer, IAsyncDisposable
+internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDisposable
 {
     private const string Off = "This node carries no media. Set Cluster:Media:Janus to the program of Janus, for example janus.";
 
     private readonly JanusRooms _rooms = new();
     private readonly JanusKeeper? _keeper;
+    private readonly RelayPorts? _ports;
     private readonly ILogger _log;
     private readonly bool _takesLoopback;
 
@@ -20,11 +21,15 @@ internal sealed class JanusMediaServer : IMediaServer, IAsyncDisposable
     public JanusMediaServer(MediaOptions options, string data, ILogger log, JanusTimes? times = null)
     {
         (_log, _takesLoopback) = (log, IPAddress.TryParse(options.PublicAddress, out var own) && IPAddress.IsLoopback(own));
-        if (options.IsOn) _keeper = new JanusKeeper(stop => JanusLife.BeginAsync(options, data, log, stop), _rooms, times ?? new(), log);
+        if (!options.IsOn) return;
+        if (options.RelayAddress.Length > 0) _ports = new RelayPorts(options, log);
+        _keeper = new JanusKeeper(stop => JanusLife.BeginAsync(options, data, log, stop), _rooms, _ports, times ?? new(), log);
     }
 
     /// <summary>The settings give this node a Janus.</summary>
     public bool IsOn => _keeper is not null;
+
+    public bool HasRelays => _ports?.Endpoint is not null;
 
     public MediaStatus Status
     {
@@ -47,7 +52,7 @@ internal sealed class JanusMediaServer : IMediaServer, IAsyncDisposable
         while (true)
         {
             var life = _keeper?.Life ?? throw new MediaException(MediaFailure.Unavailable, Status.Trouble ?? "Janus has just started. Ask again.");
-            var open = _rooms.GetOrAdd(room, name => new JanusRoom(name, life, _takesLoopback, _log));
+            var open = _rooms.GetOrAdd(room, name => new JanusRoom(name, life, _takesLoopback, _ports, _log));
             try
             {
                 if (await open.OpenAsync(options, listener, stop).ConfigureAwait(false)) return;
@@ -70,7 +75,21 @@ internal sealed class JanusMediaServer : IMediaServer, IAsyncDisposable
         CallAsync(stop => Find(room, person).Sender.PublishAsync(offer, kinds, stop), cancel);
 
     public Task<MediaOffer> SubscribeAsync(string room, string person, IReadOnlyCollection<MediaStream> streams, CancellationToken cancel = default) =>
-        CallAsync(stop => Find(room, person).Receiver.SubscribeAsync(streams, stop), cancel);
+        CallAsync(stop => Find(room, person).Receiver.SubscribeAsync(streams.Distinct().ToDictionary(stream => stream, _ => 0L), stop), cancel);
+
+    public Task<MediaOffer> SubscribeAsync(string room, string person, IReadOnlyDictionary<MediaStream, long> origins) =>
+        CallAsync(stop => Find(room, person).Receiver.SubscribeAsync(origins, stop), CancellationToken.None);
+
+    public IReadOnlyList<RelaySource> SourcesIn(string room) => [.. _rooms[room].Outgoing.Sources().Select(sent => sent.Source)];
+
+    public Task ForwardAsync(string room, long receiver, IReadOnlyList<RelayTarget> targets) =>
+        CallAsync(stop => _rooms[room].Outgoing.ForwardAsync(receiver, targets, stop), CancellationToken.None);
+
+    public Task RefreshAsync(string room, IReadOnlyCollection<string> sources) =>
+        CallAsync(stop => _rooms[room].Outgoing.RefreshAsync(sources, stop), CancellationToken.None);
+
+    public Task<IReadOnlyList<RelayTarget>> ReceiveAsync(string room, long origin, IReadOnlyList<RelaySource> sources) =>
+        CallAsync(stop => _rooms[room].Incoming.ReceiveAsync(origin, sources, stop), CancellationToken.None);
 
     public Task<int> ChooseSmallAsync(string room, string person, IReadOnlyCollection<string> senders, CancellationToken cancel = default) =>
         CallAsync(stop => Find(room, person).Receiver.ChooseSmallAsync(senders, stop), cancel);
@@ -91,7 +110,11 @@ internal sealed class JanusMediaServer : IMediaServer, IAsyncDisposable
         await Task.WhenAll(removed.Sender.StopAsync(stop), removed.Receiver.StopAsync(stop)).ConfigureAwait(false);
     }, cancel);
 
-    public ValueTask DisposeAsync() => _keeper?.DisposeAsync() ?? ValueTask.CompletedTask;
+    public async ValueTask DisposeAsync()
+    {
+        if (_keeper is not null) await _keeper.DisposeAsync().ConfigureAwait(false);
+        _ports?.Dispose();
+    }
 
     private JanusPerson Find(string room, string person)
     {

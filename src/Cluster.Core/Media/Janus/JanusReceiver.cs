@@ -7,9 +7,6 @@ namespace ActorCluster.Media.Janus;
 /// <summary>The connection by which a person receives.</summary>
 internal sealed class JanusReceiver(JanusRoom room, string person, Candidates candidates) : JanusEnd(room, person, MediaWay.Receiving, candidates)
 {
-    /// <summary>Streams that one person may choose. A browser's answer has up to 850 characters for each and must stay within <see cref="SessionDescription.CharactersMax"/>.</summary>
-    public const int StreamsMax = 60;
-
     /// <summary>Janus asks the sender for a key frame once, and Chromium ignores a request within 300 ms of the one before.</summary>
     private static readonly int[] s_askAgainAfterMs = [500, 1_000, 2_000];
 
@@ -25,9 +22,11 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
     /// <summary>What is sent to him while he has a connection.</summary>
     public ImmutableArray<ReceivedSection> Sections { get; private set; } = [];
 
-    public async Task<MediaOffer> SubscribeAsync(IReadOnlyCollection<MediaStream> wanted, CancellationToken cancel)
+    /// <param name="wanted">Each stream with the server from which it comes; 0 for this one.</param>
+    /// <param name="cancel">Stops the wait.</param>
+    public async Task<MediaOffer> SubscribeAsync(IReadOnlyDictionary<MediaStream, long> wanted, CancellationToken cancel)
     {
-        if (wanted.Count > StreamsMax) throw new MediaException(MediaFailure.Refused, $"{wanted.Count} streams were chosen; {StreamsMax} are allowed. Leave out those that are not shown.");
+        if (wanted.Count > MediaStream.ReceivedMax) throw MediaStream.TooMany(wanted.Count);
         var offer = new MediaOffer(null, IsNew: false, []);
         await InTurnAsync(async () => offer = await ChooseAsync(wanted, cancel).ConfigureAwait(false), cancel).ConfigureAwait(false);
         return offer;
@@ -38,7 +37,7 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
     {
         await InTurnAsync(async () =>
         {
-            var wanted = Sections.Where(section => HasSizes(section.Stream))
+            var wanted = Sections.Where(HasSizes)
                 .ToImmutableDictionary(section => section, section => senders.Contains(section.Stream.Person));
             var changed = wanted.Except(_isSmall).Select(section => (section.Key.Mid, section.Value)).ToList();
             if (Handle is { } handle && changed.Count > 0)
@@ -68,11 +67,9 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
         }, cancel);
     }
 
-    private async Task<MediaOffer> ChooseAsync(IReadOnlyCollection<MediaStream> wanted, CancellationToken cancel)
+    private async Task<MediaOffer> ChooseAsync(IReadOnlyDictionary<MediaStream, long> wanted, CancellationToken cancel)
     {
-        var sent = Room.Feeds.Streams;
-        // Who sends by a new connection is left out until his stream flows: the former one never will again.
-        var chosen = wanted.Distinct().Where(sent.ContainsKey).Select(s => sent[s]).Where(s => Room.People.Has(s.Feed)).ToList();
+        var chosen = wanted.Select(stream => SourceOf(stream.Key, stream.Value)).OfType<FeedStream>().ToList();
         if (chosen.Count == 0)
         {
             await EndAsync().ConfigureAwait(false);
@@ -130,7 +127,15 @@ internal sealed class JanusReceiver(JanusRoom room, string person, Candidates ca
         }
     }
 
-    private bool HasSizes(MediaStream stream) => stream.Kind == MediaKind.Camera && Room.People.Find(stream.Person)?.Sender.IsSimulcast == true;
+    /// <summary>A sender with a new connection is left out until that one flows, because the former one never will again.</summary>
+    private FeedStream? SourceOf(MediaStream stream, long origin) =>
+        origin != 0 ? Room.Incoming.Find(stream, origin)
+        : Room.Feeds.Streams.TryGetValue(stream, out var sent) && Room.People.Has(sent.Feed) ? sent
+        : null;
+
+    private bool HasSizes(ReceivedSection section) => RemotePublisher.Is(section.Source.Feed)
+        ? Room.Incoming.IsSimulcast(section.Source)
+        : Room.People.Find(section.Stream.Person)?.Sender.FormatOf(section.Stream.Kind).IsSimulcast == true;
 
     private MediaOffer Offer(string? sdp, bool isNew) => new(sdp, isNew, [.. Sections.Select(s => new MediaSection(s.Mid, s.Stream))]);
 }

@@ -18,11 +18,13 @@ internal sealed class JanusRoom
     private long _session, _observer, _number;
     private volatile State _state;
 
-    public JanusRoom(string name, JanusLife life, bool takesLoopback, ILogger log)
+    public JanusRoom(string name, JanusLife life, bool takesLoopback, RelayPorts? ports, ILogger log)
     {
         (_name, _life, _log) = (name, life, log);
         Plugin = new(name, life.Place.Secret);
         People = new(person => new JanusPerson(this, person, takesLoopback));
+        Incoming = new(this, life, ports);
+        Outgoing = new(this, life, ports);
     }
 
     private enum State { New, Open, Ending, Over }
@@ -32,6 +34,10 @@ internal sealed class JanusRoom
     public VideoRoom Plugin { get; }
 
     public RoomPeople People { get; }
+
+    public IncomingRelays Incoming { get; }
+
+    public OutgoingRelays Outgoing { get; }
 
     /// <summary>Who sends what.</summary>
     public RoomFeeds Feeds { get; private set; } = RoomFeeds.Empty;
@@ -93,14 +99,26 @@ internal sealed class JanusRoom
         {
             if (_state == State.Over) return;
             _state = State.Over;
+            Incoming.Forget();
             Tell(new MediaRoomLost(_name, reason));
         }
+    }
+
+    /// <exception cref="MediaException">It is not.</exception>
+    public void CheckOpen()
+    {
+        if (_state != State.Open) throw new MediaException(MediaFailure.NotThere, $"Media room {_name} has ended.");
+    }
+
+    public void AskForKeyFrame(long origin, string source)
+    {
+        lock (_lock) Tell(new MediaKeyFrameWanted(_name, origin, source));
     }
 
     /// <summary>A new place for a connection of somebody.</summary>
     public async Task<JanusHandle> AttachAsync(JanusEnd end, CancellationToken cancel)
     {
-        if (_state != State.Open) throw new MediaException(MediaFailure.NotThere, $"Media room {_name} has ended.");
+        CheckOpen();
         var handle = await JanusHandle.AttachAsync(_life, _session, cancel).ConfigureAwait(false);
         lock (_lock) _ends[handle.Id] = (end, handle);
         return handle;
@@ -113,6 +131,10 @@ internal sealed class JanusRoom
 
     public async Task MuteAsync(MediaStream stream, bool isMuted, CancellationToken cancel)
     {
+        // The origin mutes a relay. Janus must know it here too, to close the gap in the packets' numbers when the stream resumes.
+        foreach (var (feed, relayed) in Incoming.AllOf(stream))
+            await _life.AdministerAsync(Plugin.Mute(feed, relayed, isMuted), cancel).ConfigureAwait(false);
+
         // Not by who is known to send: Janus tells of that when it flows, and somebody who is muted would be heard until then.
         if (People.Find(stream.Person)?.Sender is not { } person || person.MidOf(stream.Kind) is not { } mid) throw new MediaException(MediaFailure.NotThere, $"{stream.Person} sends no {stream.Kind} in media room {_name}.");
         (await _life.AdministerAsync(Plugin.Mute(person.Feed, mid, isMuted), cancel).ConfigureAwait(false)).OrThrow();
@@ -175,7 +197,9 @@ internal sealed class JanusRoom
 
     private async Task FinishAsync(CancellationToken cancel)
     {
+        await Incoming.SettleAsync(cancel).ConfigureAwait(false);
         await RoomRemoval.RunAsync(_life, Plugin, _session, cancel).ConfigureAwait(false);
+        Incoming.Forget();
         _state = State.Over;
         _life.Forget(_session);
     }

@@ -7,12 +7,13 @@ internal sealed class JanusSender(JanusRoom room, string person, Candidates cand
 {
     private string _session = "";
     private ImmutableArray<(string Mid, MediaKind Kind)> _streams = [];
+    private RtpFormat _format;
 
     /// <summary>What Janus calls the newest connection; empty for none so far.</summary>
     public string Feed { get; private set; } = "";
 
-    /// <summary>The camera is sent in more than one size.</summary>
-    public bool IsSimulcast { get; private set; }
+    /// <summary>Of the streams, only the camera has the sizes of simulcast.</summary>
+    public RtpFormat FormatOf(MediaKind kind) => _format with { IsSimulcast = _format.IsSimulcast && kind == MediaKind.Camera };
 
     /// <summary>The media section of what he sends; null where he does not, or has not begun to.</summary>
     public string? MidOf(MediaKind kind) => Handle is null ? null : _streams.FirstOrDefault(s => s.Kind == kind).Mid;
@@ -33,7 +34,7 @@ internal sealed class JanusSender(JanusRoom room, string person, Candidates cand
                 }, cancel).ConfigureAwait(false);
             answer = answered.NewSdp();
             _streams = streams;
-            IsSimulcast = answer.Contains("\na=simulcast:", StringComparison.Ordinal);
+            _format = SessionDescription.FormatOf(answer);
         }, cancel).ConfigureAwait(false);
         return answer;
     }

@@ -8,4 +8,7 @@ internal sealed record JanusTimes
 
     /// <summary>One that is silent for so long is killed: it hardly ever comes back, and browsers have given up by then.</summary>
     public TimeSpan SilenceMax { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>One that keeps relay ports open is restarted when it has had no room for so long.</summary>
+    public TimeSpan IdleBeforeRestart { get; init; } = TimeSpan.FromSeconds(5);
 }

@@ -14,7 +14,12 @@ internal readonly record struct ReceivedSection(string Mid, FeedStream Source, M
 
     private static ReceivedSection? Read(JsonElement section) =>
         section.Text("mid") is { } mid && section.Text("feed_id") is { } feed && section.Text("feed_mid") is { } from
-        && FeedName.TryRead(feed, out var person, out _) && RoomFeeds.TryReadKind(section.Text("feed_description"), out var kind)
-            ? new(mid, new(feed, from), new(person, kind))
+        && StreamOf(feed, section.Text("feed_description")) is { } stream
+            ? new(mid, new(feed, from), stream)
             : null;
+
+    private static MediaStream? StreamOf(string feed, string? description) =>
+        RemotePublisher.Is(feed) ? RemotePublisher.StreamOf(description)
+        : FeedName.TryRead(feed, out var person, out _) && RoomFeeds.TryReadKind(description, out var kind) ? new MediaStream(person, kind)
+        : null;
 }

@@ -39,9 +39,14 @@ internal sealed class RoomPeople(Func<string, JanusPerson> make)
         lock (_lock) return FeedName.TryRead(feed, out var name, out _) && _people.TryGetValue(name, out var known) && known.Sender.Feed == feed;
     }
 
+    /// <summary>Whether somebody has subscribed to a stream of that feed.</summary>
+    public bool Receive(string feed) => Sections().Exists(section => section.Source.Feed == feed);
+
     /// <summary>What is sent on, once for each who receives it.</summary>
-    public IReadOnlyList<MediaKind> Forwarded()
+    public IReadOnlyList<MediaKind> Forwarded() => Sections().ConvertAll(section => section.Stream.Kind);
+
+    private List<ReceivedSection> Sections()
     {
-        lock (_lock) return [.. _people.Values.Where(p => p.Receiver.Handle is not null).SelectMany(p => p.Receiver.Sections).Select(s => s.Stream.Kind)];
+        lock (_lock) return [.. _people.Values.Where(p => p.Receiver.Handle is not null).SelectMany(p => p.Receiver.Sections)];
     }
 }

@@ -18,20 +18,23 @@ internal static class RoomRemoval
     public static async Task RunAsync(JanusLife life, VideoRoom room, long session, CancellationToken cancel)
     {
         if ((await life.AdministerAsync(room.Lock(RandomNumberGenerator.GetHexString(32)), cancel).ConfigureAwait(false)).Error == JanusErrors.NoSuchRoom) return;
-        foreach (var feed in await ListAsync(life, room, cancel).ConfigureAwait(false)) await life.AdministerAsync(room.Kick(feed), cancel).ConfigureAwait(false);
+        var feeds = (await ListAsync(life, room, cancel).ConfigureAwait(false)).ToLookup(RemotePublisher.Is);
+        foreach (var feed in feeds[false]) await life.AdministerAsync(room.Kick(feed), cancel).ConfigureAwait(false);
         if (session != 0)
         {
             // Those who only receive are on no list; with the session they are out too.
             try { await life.AskAsync(JanusRequest.DestroySession(session), cancel).ConfigureAwait(false); }
             catch (MediaException cause) when (cause.Kind == MediaFailure.NotThere) { /* An earlier try did it. */ }
         }
+        foreach (var feed in feeds[true]) await life.AdministerAsync(room.RemoveRemote(feed), cancel).ConfigureAwait(false);
         while ((await ListAsync(life, room, cancel).ConfigureAwait(false)).Length > 0) await Task.Delay(s_poll, cancel).ConfigureAwait(false);
         await Task.Delay(s_afterLast, cancel).ConfigureAwait(false);
         var destroyed = await life.AdministerAsync(room.Destroy(), cancel).ConfigureAwait(false);
         if (destroyed.Error != JanusErrors.NoSuchRoom) destroyed.OrThrow();
     }
 
-    private static async Task<ImmutableArray<string>> ListAsync(JanusLife life, VideoRoom room, CancellationToken cancel)
+    /// <summary>The feeds that Janus has in a room.</summary>
+    public static async Task<ImmutableArray<string>> ListAsync(JanusLife life, VideoRoom room, CancellationToken cancel)
     {
         var listed = (await life.AdministerAsync(room.ListParticipants(), cancel).ConfigureAwait(false)).OrThrow();
         return [.. listed.Data.Items("participants").Select(p => p.Text("id")).OfType<string>()];

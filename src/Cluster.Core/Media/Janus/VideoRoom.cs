@@ -10,7 +10,6 @@ internal sealed class VideoRoom(string room, string secret)
 
     public JsonObject Create(MediaRoomOptions options) => Administer("create", new()
     {
-        ["admin_key"] = secret,
         ["is_private"] = true,
         ["lock_record"] = true,
         ["publishers"] = options.SendersMax,
@@ -66,17 +65,19 @@ internal sealed class VideoRoom(string room, string secret)
 
     public static JsonObject Start() => Ask("start", []);
 
+    /// <summary>Any request about the room, with the right to make it.</summary>
+    public JsonObject Administer(string request, JsonObject body)
+    {
+        body["room"] = room;
+        body["secret"] = secret;
+        body["admin_key"] = secret;
+        return Ask(request, body);
+    }
+
     private static JsonArray Describe(IEnumerable<(string Mid, MediaKind Kind)> streams) =>
         new([.. streams.Select(s => new JsonObject { ["mid"] = s.Mid, ["description"] = s.Kind.ToString() })]);
 
     private static JsonArray Sources(IEnumerable<FeedStream> streams) => new([.. streams.Select(s => new JsonObject { ["feed"] = s.Feed, ["mid"] = s.Mid })]);
-
-    private JsonObject Administer(string request, JsonObject body)
-    {
-        body["room"] = room;
-        body["secret"] = secret;
-        return Ask(request, body);
-    }
 
     private static JsonObject Ask(string request, JsonObject body)
     {

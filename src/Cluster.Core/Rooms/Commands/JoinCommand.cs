@@ -49,7 +49,7 @@ internal sealed class JoinCodec : IRoomCodec
             wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device, GuestLink = wire.Of > 0 ? wire.Of - 1 : null });
         codecs.Event<JoinedEvent>(
             RoomWire.Joined,
-            joined => new() { Attended = joined.IsAttended, Device = joined.Device, Admin = joined.IsAdmin },
-            wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device, IsAdmin = wire.Admin });
+            joined => new() { Attended = joined.IsAttended, Device = joined.Device, Admin = joined.IsAdmin, Audience = joined.IsOfAudience },
+            wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device, IsAdmin = wire.Admin, IsOfAudience = wire.Audience });
     }
 }

@@ -30,6 +30,9 @@ internal sealed class LeaveCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<LeaveCommand>(2, "Leave", _ => new(), wire => new(wire.User));
-        codecs.Event<LeftEvent>("room.left.v1", left => new() { Off = left.IsReplaced }, wire => new(wire.User) { IsReplaced = wire.Off });
+        codecs.Event<LeftEvent>(
+            "room.left.v1",
+            left => new() { Off = left.IsReplaced, Audience = left.IsOfAudience },
+            wire => new(wire.User) { IsReplaced = wire.Off, IsOfAudience = wire.Audience });
     }
 }

@@ -21,6 +21,7 @@ export class Call {
   #stage;
   #chat;
   #sender;
+  #maySend = true;
   /** @type {(ending: Ending) => void} */
   #end = () => {};
   /** @type {Promise<Ending>} */
@@ -55,9 +56,13 @@ export class Call {
 
   /** Resolves when the user is no longer in it. */
   async run() {
-    this.#conference.onChange = () => this.#draw();
+    this.#maySend = this.#conference.maySend();
+    this.#conference.onChange = () => {
+      if (this.#maySend !== this.#conference.maySend()) this.#changeRole();
+      this.#draw();
+    };
     this.#conference.onMuted = () => this.#devices.silence();
-    this.#devices.close(this.#conference.media);
+    this.#devices.close(this.#sender.allowed);
     this.#devices.addEventListener('change', () => {
       for (const voice of $('voices').querySelectorAll('audio')) this.#route(voice);
       this.#sender.send().catch(error => notice(explain(error)));
@@ -69,7 +74,7 @@ export class Call {
     offerSharing(this.#client, this.#conference);
     new ResizeObserver(() => this.#stage.draw()).observe($('people'));
     this.#draw();
-    $('mute').focus();
+    $(this.#maySend ? 'mute' : 'hand').focus();
     this.#chat.start();
     this.#sender.send().catch(error => notice(explain(error)));
 
@@ -78,6 +83,12 @@ export class Call {
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     if (ending?.code === 'Ended') this.#chat.showAfterEnd();
     return ending;
+  }
+
+  #changeRole() {
+    this.#maySend = !this.#maySend;
+    notice(this.#maySend ? t('You are on stage. You can turn on your microphone and camera.') : '');
+    this.#sender.restrict().catch(error => notice(explain(error)));
   }
 
   #offerControls() {
@@ -142,9 +153,12 @@ export class Call {
   }
 
   #draw() {
-    const { people, hosts, locked, pinned, media, node } = this.#conference;
+    const { people, count, hosts, locked, pinned, node } = this.#conference;
+    const media = this.#sender.allowed;
     $('conference').dataset.node = node ?? '';
-    $('facts').textContent = `${t('{count} person|{count} people', { count: people.size })}${locked ? ` · ${t('locked')}` : ''}`;
+    $('facts').textContent = [
+      t('{count} person|{count} people', { count }), locked && t('locked'), !this.#maySend && t('You are in the audience'),
+    ].filter(Boolean).join(' · ');
     for (const part of document.querySelectorAll('.for-hosts')) part.toggleAttribute('hidden', !hosts.has(this.#me));
     drawSwitches(this.#devices, $('mute'), $('camera'));
     $('mute').hidden = !media.includes('audio');

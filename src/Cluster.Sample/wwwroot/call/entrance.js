@@ -1,6 +1,7 @@
 // Gets a user into a conference: through the lobby, or into the next meeting of one that has ended.
 
 import { t } from '../language.js';
+import { timeOf } from './names.js';
 
 const ASK_AGAIN_MS = 3000;
 
@@ -14,7 +15,9 @@ export async function enter(conference, stopped, waits) {
   stopped.addEventListener('abort', () => conference.leave().catch(() => {})); // The lobby also forgets a user who stops asking.
   while (!stopped.aborted) {
     try {
-      await conference.join(() => waits(t('You wait until a host lets you in, or until the conference starts.')));
+      await conference.join((_, starts) => waits(starts
+        ? t('The conference starts on {time}. You can wait here.', { time: timeOf(starts) })
+        : t('You wait until a host lets you in.')));
       break;
     } catch (error) {
       if (Object(error).code !== 'Ended') throw error;

@@ -1,5 +1,7 @@
 // The names of the conferences that the pages make. Any user who knows a name can join, so it has a random part.
 
+import { locale } from '../language.js';
+
 const TITLE_MAX = 40;
 const RANDOM_PART = / · [0-9a-f]{20}$/;
 
@@ -12,3 +14,6 @@ export function unguessable(title) {
 
 /** @param {string} name */
 export const titleOf = name => name.replace(RANDOM_PART, '');
+
+/** @param {number} time Unix time in milliseconds. */
+export const timeOf = time => new Date(time).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' });

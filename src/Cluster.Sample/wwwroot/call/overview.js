@@ -2,12 +2,12 @@
 
 import { addressOf } from '../actor-cluster-client.js';
 import { Conference } from '../actor-cluster-conference.js';
-import { locale, t } from '../language.js';
+import { t } from '../language.js';
 import { $ } from '../page.js';
 import { element, isolated } from '../room/dom.js';
 import { field, onUse } from '../shell/controls.js';
 import { addressOfPage } from '../shell/header.js';
-import { titleOf } from './names.js';
+import { timeOf, titleOf } from './names.js';
 
 const LISTED_MAX = 50;
 
@@ -15,9 +15,10 @@ const LISTED_MAX = 50;
 export async function showOverview(client) {
   onUse('enter', async () => {
     const name = field('name').value.trim();
-    const plan = { lobby: field('lobby').checked, starts: field('starts').value ? +new Date(field('starts').value) : undefined };
+    const starts = field('starts').value ? +new Date(field('starts').value) : undefined;
+    const plan = { lobby: field('lobby').checked, webinar: field('webinar').checked || undefined, starts };
     if (plan.starts && plan.starts < Date.now()) throw new Error(t('The start is in the past.'));
-    if (plan.lobby || plan.starts) await new Conference(client, name).schedule(plan);
+    if (plan.lobby || plan.webinar || plan.starts) await new Conference(client, name).schedule(plan);
     location.assign(addressOfPage('conference.html', { name }));
   });
   // A call is found in its room.
@@ -40,5 +41,5 @@ export async function showOverview(client) {
  */
 async function startOf(client, name) {
   const { starts = 0 } = /** @type {{starts?: number}} */ (await client.conference(name, { onItems() {}, onEnded() {} }).state());
-  return starts > Date.now() ? new Date(starts).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' }) : '';
+  return starts > Date.now() ? timeOf(starts) : '';
 }

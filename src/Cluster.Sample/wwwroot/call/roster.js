@@ -9,16 +9,23 @@ import { signsOf } from './stage.js';
 
 /** @import { Conference, Participant } from '../actor-cluster-conference.js' */
 
+/** The list of people has the other raised hands of an audience. */
+const HANDS_MAX = 3;
+
 /**
  * @param {Conference} conference
  * @param {string} me
  */
 export function drawRoster(conference, me) {
   const isHost = conference.hosts.has(me);
-  update($('waiting'), isHost ? [...conference.waiting].map(user => [user, () => waitingEntry(conference, user)]) : []);
+  const asking = [...conference.people].filter(([user, { hand }]) => hand && !conference.maySend(user)).slice(0, HANDS_MAX);
+  /** @type {[string, () => HTMLElement][]} */
+  const requests = [...conference.waiting].map(user => [`waits ${user}`, () => waitingEntry(conference, user)]);
+  for (const [user] of asking) requests.push([`asks ${user}`, () => handEntry(conference, user)]);
+  update($('waiting'), isHost ? requests : []);
   update($('roster'), [...conference.people].map(([user, person]) => [
     JSON.stringify([user, person, isHost, conference.hosts.has(user)]),
-    () => personEntry(conference, user, person, isHost && user !== me),
+    () => personEntry(conference, user, person, me),
   ]));
 }
 
@@ -51,15 +58,29 @@ const waitingEntry = (conference, whom) => element('li', {},
 /**
  * @param {Conference} conference
  * @param {string} whom
- * @param {Participant} person
- * @param {boolean} leads
  */
-function personEntry(conference, whom, person, leads) {
+const handEntry = (conference, whom) => element('li', {},
+  element('span', {}, ...tNodes('{name} has raised their hand.', { name: named(whom, 'who') })),
+  button(t('Bring on stage'), () => conference.do('stage', { whom }), 'primary'),
+  button(t('Lower hand'), () => conference.do('unhand', { whom })));
+
+/**
+ * @param {Conference} conference
+ * @param {string} whom
+ * @param {Participant} person
+ * @param {string} me
+ */
+function personEntry(conference, whom, person, me) {
   const isHost = conference.hosts.has(whom);
+  const leads = conference.hosts.has(me) && whom !== me;
+  const role = isHost ? t('host') : person.stage && t('on stage');
+  const unstage = person.stage && !isHost && (leads || whom === me)
+    && button(t('Move to the audience'), () => conference.do('unstage', { whom }));
   const remove = async () => await sure(t('Remove {name}?', { name: nameOf(whom) }), t('Remove')) && conference.do('remove', { whom });
-  const who = element('div', {}, named(whom), ' ', isHost && element('span', { class: 'note' }, t('host')), ' ', ...signsOf(person));
-  return element('li', {}, who, ...(leads ? [
-    !person.muted && button(t('Mute'), () => conference.do('mute', { whom })),
+  const who = element('div', {}, named(whom), ' ', role && element('span', { class: 'note' }, role), ' ', ...signsOf(person));
+  return element('li', {}, who, unstage, ...(leads ? [
+    person.hand && !conference.maySend(whom) && button(t('Bring on stage'), () => conference.do('stage', { whom })),
+    !person.muted && conference.maySend(whom) && button(t('Mute'), () => conference.do('mute', { whom })),
     person.hand && button(t('Lower hand'), () => conference.do('unhand', { whom })),
     !isHost && guestNameOf(whom) === null && button(t('Make host'), () => conference.do('host', { whom })),
     button(t('Remove'), remove, 'danger'),

@@ -28,6 +28,16 @@ export class Sender {
 
   get sharesScreen() { return this.#screen !== null; }
 
+  /** The kinds that the user may send. */
+  get allowed() { return this.#conference.maySend() ? this.#conference.media : []; }
+
+  /** Closes what the user may not send, so that nothing starts by itself when a host brings them on stage. */
+  async restrict() {
+    this.#devices.close(this.allowed);
+    if (this.#screen && !this.allowed.includes('screen')) await this.toggleScreen();
+    else await this.send();
+  }
+
   async toggleMicrophone() {
     await this.#devices.turn('audio', !this.#devices.isOn('audio'));
     await this.#announce();
@@ -51,7 +61,7 @@ export class Sender {
 
   async send() {
     const wanted = { ...this.#devices.tracks, screen: this.#screen };
-    for (const kind of KINDS) if (!this.#conference.media.includes(kind)) wanted[kind] = null;
+    for (const kind of KINDS) if (!this.allowed.includes(kind)) wanted[kind] = null;
     const changed = KINDS.filter(kind => wanted[kind] !== this.#sent[kind]);
     if (changed.length === 0 || this.#isStopped) return;
     this.#sent = wanted;

@@ -1,9 +1,10 @@
 // The dialog with a conference's links and invitations.
 
-import { explain, locale, t } from '../language.js';
+import { explain, t } from '../language.js';
 import { $ } from '../page.js';
 import { Completion } from '../room/completion.js';
 import { byId, field, onUse } from '../shell/controls.js';
+import { timeOf } from './names.js';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
@@ -33,8 +34,7 @@ export function offerSharing(client, conference) {
     const { token, until } = await conference.guestLink(Date.now() + Number(byId('lasts', HTMLSelectElement).value) * DAY_MS);
     field('guest-link').value = `${page}#guest=${token}`;
     $('guest-line').hidden = false;
-    const time = new Date(until).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' });
-    return t('The link is valid until {time}.', { time });
+    return t('The link is valid until {time}.', { time: timeOf(until) });
   });
   inDialog('revoke', async () => {
     await conference.do('revokeLinks');

@@ -72,7 +72,8 @@ export class Stage {
   }
 
   draw() {
-    const all = [...this.#conference.people].flatMap(([user, { media }]) => tilesOf(user, media.includes('screen')));
+    const all = [...this.#conference.people].filter(([user]) => this.#conference.maySend(user))
+      .flatMap(([user, { media }]) => tilesOf(user, media.includes('screen')));
     const staged = this.#stagedOf(all);
     const rank = (/** @type {Tile} */ tile) => (tile === staged ? 0 : this.#videos.has(tile.key) ? 1 : 2);
     const kept = new Set(all.toSorted((one, other) => rank(one) - rank(other)).slice(0, staged ? TILES_MAX.stage : TILES_MAX.grid));
@@ -95,7 +96,7 @@ export class Stage {
     const others = all.filter(({ user }) => user !== this.#me);
     const speaker = others.find(({ user, kind }) => user === this.#speaker.user && kind === 'camera') ?? others[0];
     return all.find(({ key }) => key === this.#chosen) ?? others.findLast(({ kind }) => kind === 'screen')
-      ?? (this.#followsSpeaker || this.#conference.people.size === 2 ? speaker : undefined);
+      ?? (this.#followsSpeaker || all.filter(({ kind }) => kind === 'camera').length === 2 ? speaker : undefined);
   }
 
   /** @param {Tile} tile */

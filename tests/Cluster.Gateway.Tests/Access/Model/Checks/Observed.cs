@@ -25,7 +25,8 @@ internal static class Observed
             "presence" => Each(body, "online", user => [$"{user} is online"]).Concat(Each(body, "people", Presence)),
             "state" => Each(body["state"]!, "people", person => [$"{person["user"]} is here"])
                 .Concat(Each(body["state"]!, "hosts", host => [$"{host} is among the hosts"]))
-                .Concat(Each(body["state"]!, "waiting", user => [$"{user} is among the waiting"])),
+                .Concat(Each(body["state"]!, "waiting", user => [$"{user} is among the waiting"]))
+                .Concat(body["state"]!["members"] is { } members ? [$"{members} take part"] : []),
             _ => Shows("the answer", body),
         };
     }

@@ -48,7 +48,8 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
 
     private string? EndCode => CutOff ?? Stay?.End?.Code;
 
-    private Entry? Due => CutOff is null ? Room.From(_position + 1).FirstOrDefault(entry => !(entry.Seq > Stay?.End?.Seq)) : null;
+    private Entry? Due =>
+        CutOff is null ? Room.From(_position + 1).FirstOrDefault(entry => !(entry.Seq > Stay?.End?.Seq) && !MayBeCounted(entry)) : null;
 
     private string? Awaited =>
         AwaitsRewind ? "rewind"
@@ -113,25 +114,34 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
         }
     }
 
+    /// <summary>Such events come in a digest, which waits for a later item or for its time.</summary>
+    private bool MayBeCounted(Entry entry) =>
+        (entry.IsOfAudience && entry.User != User) || (entry.Kind == Entry.Unknown && Room is ConferenceModel { HadAudience: true });
+
     private void CheckItem(Signal signal, Findings findings)
     {
         var seq = (long)signal.Data["seq"]!;
-        var isReadable = Stay is not null && seq >= Stay.From && seq > Room.ExpiredUpTo && seq <= (Stay.End?.Seq ?? Room.Head);
-        if (!isReadable || seq <= (_last ?? MayBeginAfter))
+        var from = (long?)signal.Data["from"] ?? seq;
+        var isDigest = (string?)signal.Data["kind"] == "digest";
+        var isReadable = Stay is not null && from >= Stay.From && (isDigest || seq > Room.ExpiredUpTo) && seq <= (Stay.End?.Seq ?? Room.Head);
+        if (!isReadable || from <= (_last ?? MayBeginAfter))
         {
             findings.Diverge(Violation.Forbidden, Where, $"{User} got {(isReadable ? "again " : "")}{signal}");
             return;
         }
 
-        if (seq > (_last ?? _position) + 1)
+        if (from > (_last ?? _position) + 1)
         {
-            if (seq > Room.ExpiredUpTo + 1) findings.Diverge(Violation.Missed, Where, $"a gap before {signal}");
-            else if (_skippedTo != seq - 1) findings.Add(Violation.Missed, Where, $"a skip of what has expired before {signal}");
+            if (from > Room.ExpiredUpTo + 1) findings.Diverge(Violation.Missed, Where, $"a gap before {signal}");
+            else if (_skippedTo != from - 1) findings.Add(Violation.Missed, Where, $"a skip of what has expired before {signal}");
         }
 
         _last = seq;
         _position = Math.Max(_position, seq);
-        if (seq > UncheckedUpTo)
+        var covered = Room.Log[(int)(from - 1)..(int)seq];
+        if (isDigest ? !covered.TrueForAll(MayBeCounted) : covered[0].IsOfAudience && MayBeCounted(covered[0]))
+            findings.Add(isDigest ? Violation.Missed : Violation.Forbidden, Where, $"{User} got {signal}");
+        else if (seq > UncheckedUpTo && !isDigest)
             findings.Compare(Where, Room.Item(Room.Log[(int)seq - 1], Stay!.From), Observed.Item(Room.Label, signal.Data));
     }
 }

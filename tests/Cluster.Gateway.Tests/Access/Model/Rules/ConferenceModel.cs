@@ -1,6 +1,6 @@
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>A conference: hosts, a lobby, guests and an end.</summary>
+/// <summary>A conference: hosts, a lobby, guests, an audience and an end.</summary>
 internal sealed class ConferenceModel(string name) : RoomModel("conference", name)
 {
     private readonly Dictionary<string, Person> _people = [];
@@ -24,6 +24,11 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
 
     public bool HasEnded { get; private set; }
 
+    public bool IsWebinar { get; private set; }
+
+    /// <summary>It was a webinar at some time.</summary>
+    public bool HadAudience { get; private set; }
+
     /// <summary>How often the guest links were revoked.</summary>
     public int Revocations { get; private set; }
 
@@ -36,6 +41,12 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
         .Select(person => (person.Name, person.IsHost ? "owner" : "member"));
 
     public Person Of(string user) => _people.TryGetValue(user, out var person) ? person : _people[user] = new Person(user);
+
+    public bool MaySend(Person person) => !IsWebinar || person.IsHost || person.Switches.Contains("stage");
+
+    /// <summary>Whether the other participants see them by name.</summary>
+    public bool IsListed(Person person) =>
+        MaySend(person) || person.Switches.Contains("hand") || (person.Is == Standing.Waiting && (_hasLobby || person.IsGuest));
 
     public bool Leads(Call call) => Exists && (call.IsAdmin || Of(call.User).IsHost);
 
@@ -91,6 +102,7 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
     {
         person.IsHost = isHost;
         Invited.Remove(person.Name);
+        if (person.Is == Standing.Here && !MaySend(person)) person.Switches.Remove("mute");
     }
 
     private long FirstFor(Person person) => Math.Max(_meetingFrom, person.AdmittedAt);
@@ -106,6 +118,8 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
         HasEnded = false;
         _madeBy = call.User;
         _hasLobby = call.Flag("lobby");
+        IsWebinar = call.Flag("webinar");
+        HadAudience |= IsWebinar;
         _starts = call.Number("starts");
         _meetingFrom = scheduled.Seq;
         return scheduled;
@@ -133,7 +147,7 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
             person.IsAttended |= call.IsAttended;
             if (call.Device == 0 || person.Device == 0 || call.Device == person.Device)
                 return new(Outcome.Accepted, Stays[call.User].Since);
-            Add("left", call.User);
+            Add("left", call.User).IsOfAudience = !IsListed(person);
             EndStay(call.User, "OtherDevice");
             return Enter(call, person, "joined");
         }
@@ -144,7 +158,7 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
         if (isStranger && _switches.Contains("lock")) return "Locked";
         if (!isStranger || !(_hasLobby || isGuest || (_starts is not null && !_switches.Contains("start"))))
             return Enter(call, person, "joined");
-        if (person.Is != Standing.Waiting) Add("waits", call.User);
+        if (person.Is != Standing.Waiting) Add("waits", call.User).IsOfAudience = IsWebinar && !_hasLobby && !isGuest;
         person.Become(Standing.Waiting);
         person.IsGuest = isGuest;
         return "Waiting";
@@ -156,8 +170,13 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
         if (person.Is == Standing.Waiting || (_hasLobby && person.AdmittedAt == 0 && call.User != _madeBy))
             person.AdmittedAt = joined.Seq;
         if (call.IsAdmin && !person.IsHost) Add("did", "");
+        joined.IsOfAudience = IsWebinar && !call.IsAdmin && !person.IsHost;
+        var keepsStage = person.Switches.Contains("stage");
+        if (keepsStage) Add("did", "");
+        if (!call.IsAdmin && !MaySend(person)) person.Switches.Remove("mute");
         if (person.Switches.Contains("mute")) Add("did", "");
         person.Become(Standing.Here);
+        if (keepsStage) person.Switches.Add("stage");
         person.IsHost |= call.IsAdmin;
         person.IsAdmin = call.IsAdmin;
         person.IsAttended = call.IsAttended;
@@ -171,6 +190,7 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
     {
         if (person.Is is not (Standing.Here or Standing.Waiting) && !(person.MayDecline && !HasEnded)) return Outcome.Unchanged;
         var left = Add("left", person.Name);
+        left.IsOfAudience = !IsListed(person);
         Drop(person);
         return left;
     }
@@ -187,7 +207,7 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
 
     private bool MayDo(Call call, Person whom) => call.Act switch
     {
-        "mute" or "unhand" => whom.Name == call.User || Leads(call),
+        "mute" or "unhand" or "unstage" => whom.Name == call.User || Leads(call),
         "unmute" or "hand" or "send" => whom.Name == call.User,
         "remove" or "unhost" when whom.IsAdmin => call.IsAdmin,
         _ => Leads(call),
@@ -210,10 +230,22 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
             "host" => isAbsent ? "NobodyThere" : Appoint(call, whom, isHost: true),
             "unhost" => whom.Is == Standing.Stranger ? "NobodyThere" : Appoint(call, whom, isHost: false),
             _ when whom.Is != Standing.Here => whom.Name == call.User ? "NotInRoom" : "NobodyThere",
+            "send" when !MaySend(whom) => "NotOnStage",
+            "mute" when !MaySend(whom) => Outcome.Unchanged,
+            "stage" when MaySend(whom) => Outcome.Unchanged,
+            "stage" => whom.Switches.Remove("hand") ? Did(call, whom.Switches.Add("stage")) : "NoRaisedHand",
+            "unstage" => Did(call, Unstage(whom)),
             "mute" or "hand" => Did(call, whom.Switches.Add(call.Act)),
             "unmute" or "unhand" => Did(call, whom.Switches.Remove(call.Act[2..])),
             _ => Did(call, isNews: true),
         };
+    }
+
+    private bool Unstage(Person whom)
+    {
+        var wasOnStage = whom.Switches.Remove("stage");
+        if (!MaySend(whom)) whom.Switches.Remove("mute");
+        return wasOnStage;
     }
 
     private Outcome Did(Call call, bool isNews) => isNews ? Add("did", call.User) : Outcome.Unchanged;
@@ -283,14 +315,14 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
         /// <summary>The event from which they read, if they had to wait or passed a lobby; else 0.</summary>
         public long AdmittedAt { get; set; }
 
-        /// <summary>The acts <c>mute</c> and <c>hand</c> that are in force.</summary>
+        /// <summary>The acts <c>mute</c>, <c>hand</c> and <c>stage</c> that are in force.</summary>
         public HashSet<string> Switches { get; } = [];
 
         public void Become(Standing standing)
         {
             Is = standing;
             IsAdmin = MayDecline = false;
-            Switches.Remove("hand");
+            Switches.ExceptWith(["hand", "stage"]);
         }
     }
 }

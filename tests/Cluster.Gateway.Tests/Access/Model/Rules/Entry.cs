@@ -15,6 +15,9 @@ internal sealed class Entry(long seq, string kind, string user)
     /// <summary>The message that it changes.</summary>
     public Entry? Of { get; set; }
 
+    /// <summary>It is about a member of a webinar's audience, so the streams of others must count it in a digest.</summary>
+    public bool IsOfAudience { get; set; }
+
     public long Reply { get; set; }
 
     public string Text { get; set; } = "";

@@ -111,10 +111,13 @@ internal sealed class Queries(World world, Call call)
     {
         if (!room.Stays.ContainsKey(User) && !room.Of(User).IsHost) return "NotInRoom";
         return new Facts()
-            .Require(room.Stays.Keys.Select(user => $"{user} is here"))
+            .Require(room.Stays.Keys.Where(IsShown).Select(user => $"{user} is here"))
             .Require(room.People.Where(person => person.IsHost).Select(person => $"{person.Name} is among the hosts"))
-            .Require(room.People.Where(person => person.Is == ConferenceModel.Standing.Waiting)
-                .Select(person => $"{person.Name} is among the waiting"));
+            .Require(room.People.Where(person => person.Is == ConferenceModel.Standing.Waiting && IsShown(person.Name))
+                .Select(person => $"{person.Name} is among the waiting"))
+            .Require(room.IsWebinar ? [$"{room.Stays.Count} take part"] : []);
+
+        bool IsShown(string user) => user == User || room.IsListed(room.Of(user));
     }
 
     private Facts Own(RoomModel room)

@@ -17,6 +17,7 @@ internal sealed class ConferenceSteps(Scene scene, RoomSteps rooms) : Steps(scen
         new(3, () => DoAsync(room, Leader(room), Dice.Of("start", "end", "lock", "unlock", "pin", "unpin", "revokeLinks"))),
         new(2, () => DoAsync(room, Member(room), Dice.Of("mute", "unmute", "hand", "unhand", "send"), Dice.Chance(30)
             ? Member(room) : null)),
+        new(3, () => StageAsync(room)),
         new(3, () => InviteGuestAsync(room)),
         new(2, () => CallAsync(Member(room), "state", room)),
         new(1, () => MediaAsync(room)),
@@ -24,7 +25,7 @@ internal sealed class ConferenceSteps(Scene scene, RoomSteps rooms) : Steps(scen
 
     public Task ScheduleAsync(ConferenceModel room)
     {
-        var plan = new JsonObject { ["lobby"] = Dice.Chance(60) };
+        var plan = new JsonObject { ["lobby"] = Dice.Chance(60), ["webinar"] = Dice.Chance(40) };
         if (Dice.Chance(20)) plan["starts"] = Later();
         return Dice.Chance(80)
             ? CallAsync(Leader(room), "schedule", room, plan) : CallAsync(Leader(room), Dice.Of("create", "join"), room);
@@ -39,6 +40,14 @@ internal sealed class ConferenceSteps(Scene scene, RoomSteps rooms) : Steps(scen
         if (whom is not null) fields["whom"] = whom;
         if (act == "send") fields["media"] = new JsonArray("audio");
         return CallAsync(user, "do", room, fields);
+    }
+
+    private async Task StageAsync(ConferenceModel room)
+    {
+        var user = Member(room);
+        if (Dice.Chance(70)) await DoAsync(room, user, "hand");
+        await DoAsync(room, Leader(room), Dice.Of("stage", "stage", "unstage"), user);
+        await DoAsync(room, user, Dice.Of("send", "mute", "unstage"));
     }
 
     private async Task InviteGuestAsync(ConferenceModel room)

@@ -26,11 +26,16 @@ internal sealed class StreamSteps(Scene scene) : Steps(scene)
         var hello = new Call(user, "hello", room) { Fields = new() { ["after"] = claimed } };
         var socket = await Scene.ConnectAsync(client, Addresses.FieldsOf(hello));
         var head = room.Head;
-        var next = Dice.Of("leave", "join", null, null);
+        var wasTakenOver = room is ConferenceModel call && call.Of(user).Device != 0 && claimed > 0 && claimed < before?.Since;
+        var next = wasTakenOver ? null : Dice.Of("leave", "join", null, null);
         var answer = next is null
             ? null : await Scene.SendAsync(new Call(user, next, room), socket, before is null ? Call.UnsureDevice : 0);
         var inbox = socket.InboxOf(room.Label);
-        if (next == "leave")
+        if (wasTakenOver)
+        {
+            Scene.Subscriptions.Add(new Subscription(hello, socket, inbox, room.Head) { Stay = null, CutOff = "OtherDevice" });
+        }
+        else if (next == "leave")
         {
             // Declining an invitation looks like a leave whose answer was lost. It may show only what a join would show too.
             var mayCatchUp = room.Kind == "room" && room.Head > head && World.Policy.Allows(hello, room, "Read", "Join");

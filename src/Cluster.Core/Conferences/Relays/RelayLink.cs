@@ -1,0 +1,108 @@
+using System.Threading.Channels;
+using ActorCluster.Media;
+
+namespace ActorCluster.Conferences;
+
+/// <summary>Keeps the relays from one other server into a room as they are wanted. Thread-safe.</summary>
+/// <remarks>Each origin has a loop of its own, so that one that does not answer delays no other.</remarks>
+internal sealed class RelayLink
+{
+    /// <summary>The origin ends relays that are not renewed for <see cref="RelayLeases.Duration"/>.</summary>
+    public static readonly TimeSpan RenewEvery = TimeSpan.FromSeconds(1);
+
+    private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
+    private readonly Lock _lock = new();
+    private readonly HashSet<string> _keyFrames = new(StringComparer.Ordinal);
+    private readonly string _room;
+    private readonly long _origin;
+    private readonly IRelayServer _server;
+    private readonly IRelayPeers _peers;
+    private TaskCompletionSource _nextRound = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile List<(MediaStream Stream, RelayTarget Target)> _relays = [];
+
+    public RelayLink(string room, long origin, IRelayServer server, IRelayPeers peers)
+    {
+        _room = room;
+        _origin = origin;
+        _server = server;
+        _peers = peers;
+    }
+
+    public int Count => _relays.Count;
+
+    /// <summary>Completes after a round that began after this call, whether or not it succeeded.</summary>
+    public Task ReconcileAsync()
+    {
+        lock (_lock)
+        {
+            _wakeUps.Writer.TryWrite(true);
+            return _nextRound.Task;
+        }
+    }
+
+    public void AskForKeyFrame(string source)
+    {
+        lock (_lock) _keyFrames.Add(source);
+        _wakeUps.Writer.TryWrite(true);
+    }
+
+    /// <param name="wanted">The streams that somebody here receives, each with whether the small picture is enough for all.</param>
+    /// <param name="tryEnd">Called when no relay is left. If it returns true, the link has ended.</param>
+    public async Task RunAsync(Func<IReadOnlyDictionary<MediaStream, bool>> wanted, Func<bool> tryEnd)
+    {
+        await using var renewals = new Timer(_ => _wakeUps.Writer.TryWrite(true), null, RenewEvery, RenewEvery);
+        do
+        {
+            await _wakeUps.Reader.ReadAsync().ConfigureAwait(false);
+            TaskCompletionSource round;
+            List<string> keyFrames;
+            lock (_lock)
+            {
+                round = _nextRound;
+                _nextRound = new(TaskCreationOptions.RunContinuationsAsynchronously);
+                keyFrames = [.. _keyFrames];
+                _keyFrames.Clear();
+            }
+
+            await TryRoundAsync(wanted(), keyFrames).ConfigureAwait(false);
+            round.SetResult();
+        }
+        while (Count > 0 || !tryEnd());
+        _nextRound.SetResult();
+    }
+
+    private async Task TryRoundAsync(IReadOnlyDictionary<MediaStream, bool> wanted, List<string> keyFrames)
+    {
+        try
+        {
+            await RoundAsync(wanted, keyFrames).ConfigureAwait(false);
+        }
+        catch (MediaException failure)
+        {
+            if (wanted.Count == 0) _relays = []; // The room is ending.
+            else if (failure.Kind is MediaFailure.Refused or MediaFailure.Full) _peers.ReportFailure(_room, _origin, failure.Message);
+        }
+    }
+
+    /// <summary>A new relay takes two calls: the origin describes the stream, and is then told where to send it.</summary>
+    private async Task RoundAsync(IReadOnlyDictionary<MediaStream, bool> wanted, List<string> keyFrames)
+    {
+        var call = new RelayCall(_room, _peers.Self, [.. wanted.Keys], TargetsFor(wanted), keyFrames);
+        var reply = await AskAsync(call).ConfigureAwait(false);
+        if (reply.Failure == MediaFailure.Unavailable && wanted.Count > 0) return; // The relays may well be flowing.
+
+        var targets = await _server.ReceiveAsync(_room, _origin, reply.Sources).ConfigureAwait(false);
+        _relays = [.. reply.Sources.Join(targets, source => source.Id, target => target.Source, (source, target) => (source.Stream, target))];
+        var next = call with { Targets = TargetsFor(wanted), KeyFrames = [] };
+        if (next.Targets.Except(call.Targets).Any()) await AskAsync(next).ConfigureAwait(false);
+    }
+
+    private async Task<RelayReply> AskAsync(RelayCall call)
+    {
+        var reply = await _peers.AskAsync(_origin, call).ConfigureAwait(false);
+        return reply.Failure is MediaFailure.Refused or MediaFailure.Full ? throw new MediaException(reply.Failure.Value, reply.Text) : reply;
+    }
+
+    private List<RelayTarget> TargetsFor(IReadOnlyDictionary<MediaStream, bool> wanted) =>
+        [.. _relays.Where(relay => wanted.ContainsKey(relay.Stream)).Select(relay => relay.Target with { IsSmall = wanted[relay.Stream] })];
+}

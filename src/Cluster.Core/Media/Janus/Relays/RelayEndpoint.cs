@@ -1,0 +1,144 @@
+using System.Buffers.Binary;
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+
+namespace ActorCluster.Media.Janus;
+
+/// <summary>This node's own UDP socket at the first relay port. Thread-safe.</summary>
+/// <remarks>
+/// Janus does not say whether a relay's packets arrive, so nodes probe the path here. The socket also takes Janus's requests for key
+/// frames, which Janus can send to only one address for each remote publisher, whatever the origins of its streams.
+/// </remarks>
+internal sealed class RelayEndpoint : IDisposable
+{
+    /// <summary>So many rounds of probes, over at least so long, must be lost. A pause of this process loses none.</summary>
+    private const int LostRoundsMax = 3;
+    private const int ProbesPerRound = 3;
+    private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(2.5), s_roundEvery = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>A path that was not probed for so long is judged from the start.</summary>
+    private static readonly TimeSpan s_forgottenAfter = TimeSpan.FromSeconds(10);
+
+    private static readonly byte[] s_probe = [.. "actorcluster?"u8], s_echo = [.. "actorcluster!"u8];
+
+    /// <summary>An RTP header without content, from which Janus learns where to send RTCP.</summary>
+    private static readonly byte[] s_emptyRtp = [0x80, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0];
+
+    private readonly Socket _socket;
+    private readonly TimeProvider _time;
+    private readonly Dictionary<IPEndPoint, Path> _paths = [];
+    private readonly ConcurrentDictionary<int, Action<uint>> _keyFrameListeners = new();
+
+    /// <exception cref="SocketException">The address is not this machine's, or the port is in use.</exception>
+    public RelayEndpoint(IPEndPoint own, TimeProvider time)
+    {
+        Own = own;
+        _time = time;
+        _socket = Bind(own);
+        _ = ReceiveAsync();
+    }
+
+    public IPEndPoint Own { get; }
+
+    /// <exception cref="SocketException">As for the constructor.</exception>
+    public static Socket Bind(IPEndPoint own)
+    {
+        var socket = new Socket(own.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+        try
+        {
+            socket.Bind(own);
+            return socket;
+        }
+        catch (SocketException)
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Probes the path to another node. False once it has not answered for some seconds in which this was called.</summary>
+    public bool Reaches(IPEndPoint other)
+    {
+        var now = _time.GetElapsedTime(0);
+        lock (_paths)
+        {
+            foreach (var (old, _) in _paths.Where(path => now - path.Value.ProbedAt > s_forgottenAfter).ToList()) _paths.Remove(old);
+            var path = _paths.GetValueOrDefault(other);
+            var reaches = path.LostRounds < LostRoundsMax || now - path.SilentSince < s_silenceMax;
+            if (_paths.ContainsKey(other) && now - path.ProbedAt < s_roundEvery) return reaches;
+            _paths[other] = new Path(now, path.LostRounds == 0 ? now : path.SilentSince, path.LostRounds + 1);
+            for (var i = 0; i < ProbesPerRound; i++) Send(s_probe, other);
+            return reaches;
+        }
+    }
+
+    /// <summary>Has a remote publisher of this node's Janus send its requests for key frames here. They name a stream by its SSRC.</summary>
+    public void Listen(int rtcpPort, Action<uint> keyFrameWanted)
+    {
+        _keyFrameListeners[rtcpPort] = keyFrameWanted;
+        Send(s_emptyRtp, new IPEndPoint(Own.Address, rtcpPort));
+    }
+
+    public void StopListening(int rtcpPort) => _keyFrameListeners.TryRemove(rtcpPort, out _);
+
+    public void Dispose() => _socket.Dispose();
+
+    /// <summary>The SSRC of an RTCP picture loss indication (RFC 4585, 6.3.1); null for any other packet.</summary>
+    private static uint? LostPictureOf(ReadOnlySpan<byte> packet) =>
+        packet is [0x81, 206, ..] && packet.Length >= 12 ? BinaryPrimitives.ReadUInt32BigEndian(packet[8..]) : null;
+
+    private void Send(byte[] packet, EndPoint to)
+    {
+        try
+        {
+            _socket.SendTo(packet, to);
+        }
+        catch (Exception cause) when (cause is SocketException or ObjectDisposedException)
+        {
+            // The same as a lost packet.
+        }
+    }
+
+    private async Task ReceiveAsync()
+    {
+        var buffer = new byte[1_500];
+        while (true)
+        {
+            try
+            {
+                var received = await _socket.ReceiveFromAsync(buffer, Own).ConfigureAwait(false);
+                Hear(buffer.AsSpan(0, received.ReceivedBytes), (IPEndPoint)received.RemoteEndPoint);
+            }
+            catch (SocketException)
+            {
+                // An ICMP error for an earlier packet, or the socket closes.
+            }
+            catch (ObjectDisposedException)
+            {
+                return;
+            }
+        }
+    }
+
+    private void Hear(ReadOnlySpan<byte> packet, IPEndPoint from)
+    {
+        if (packet.SequenceEqual(s_probe))
+        {
+            Send(s_echo, from);
+        }
+        else if (packet.SequenceEqual(s_echo))
+        {
+            lock (_paths)
+            {
+                if (_paths.TryGetValue(from, out var path)) _paths[from] = path with { LostRounds = 0 };
+            }
+        }
+        else if (from.Address.Equals(Own.Address) && LostPictureOf(packet) is { } ssrc)
+        {
+            _keyFrameListeners.GetValueOrDefault(from.Port)?.Invoke(ssrc);
+        }
+    }
+
+    private readonly record struct Path(TimeSpan ProbedAt, TimeSpan SilentSince, int LostRounds);
+}

@@ -1,0 +1,54 @@
+using System.Text.Json.Nodes;
+using static ActorCluster.Media.Tests.CallSteps;
+using static ActorCluster.Media.Tests.Offices;
+
+namespace ActorCluster.Media.Tests;
+
+/// <summary>200 users join a conference at both offices, are heard at the other one, and leave. The last line says what is left over.</summary>
+internal static class Churn
+{
+    private const int Visitors = 200, AtOnce = 4;
+
+    public static Task<int> RunAsync() => Offices.RunAsync(hasRelays: true, async offices =>
+    {
+        var (people, both) = (offices.People, (int[])[Head, Branch]);
+        foreach (var office in both)
+        {
+            await people[office].JoinAsync($"speaker{office}", "audio", "screen");
+            await people[office].JoinAsync($"listener{office}");
+        }
+        await Task.WhenAll(both.Select(office => people[office].UsesAsync($"listener{office}", office)));
+        await Task.WhenAll(both.Select(office => people[office].GetsAsync($"listener{office}", $"speaker{1 - office} screen")));
+        await Task.Delay(TimeSpan.FromSeconds(8)); // Those who were moved close their first connections.
+        var before = await CountAsync(offices);
+
+        await Parallel.ForAsync(0, Visitors, new ParallelOptions { MaxDegreeOfParallelism = AtOnce }, async (i, _) =>
+        {
+            var office = i % 2;
+            await people[office].JoinAsync($"visitor{i}", "audio");
+            await people[1 - office].GetsAsync($"listener{1 - office}", $"visitor{i} audio", more: 1);
+            await people[office].LeaveAsync($"visitor{i}");
+        });
+        var after = before;
+        await UntilAsync("the relays are as before", async () => (after = await CountAsync(offices)).Relays == before.Relays && after.Forwarders == before.Forwarders);
+
+        await people[Head].DoAsync("speaker0", "end");
+        await UntilAsync("all ports are closed", () => Task.FromResult(both.Sum(offices.OpenPorts) == 0));
+        Console.WriteLine(new JsonObject
+        {
+            ["scenario"] = "churn",
+            ["joins"] = Visitors,
+            ["relaysLeftOver"] = after.Relays - before.Relays,
+            ["forwardersLeftOver"] = after.Forwarders - before.Forwarders,
+            ["portsBefore"] = before.Ports,
+            ["portsAfter"] = after.Ports,
+            ["portsAfterTheEnd"] = both.Sum(offices.OpenPorts),
+        }.ToJsonString());
+        Assert.Equal(before.Ports, after.Ports);
+    });
+
+    private static async Task<(long Relays, int Forwarders, int Ports)> CountAsync(Offices offices) => (
+        await offices.MetricAsync(Head, "media_relays") + await offices.MetricAsync(Branch, "media_relays"),
+        await offices.ForwardersAsync(Head) + await offices.ForwardersAsync(Branch),
+        offices.OpenPorts(Head) + offices.OpenPorts(Branch));
+}
