@@ -42,6 +42,7 @@ for group; do
       need prometheus "it reads /metrics and the alert rules" promtool
       ;;
     media)
+      need procps "a test sets a network namespace's ports with it" sysctl
       need janus "it is the media server of conferences" janus
       need chromium "pages and conferences are tested in it" chromium
       need iproute2 "tests make network namespaces" ip

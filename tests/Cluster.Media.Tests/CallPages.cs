@@ -32,6 +32,7 @@ internal static class CallPages
             await UnplugAsync(bob, ann);
             await AdmitGuestAsync(browser, ann);
             await MeetAgainAsync(ann, bob);
+            await WebinarPages.RunAsync(ann, bob);
         });
     }
 

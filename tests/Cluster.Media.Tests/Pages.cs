@@ -7,6 +7,25 @@ namespace ActorCluster.Media.Tests;
 /// <summary>Two people hold a conference on the sample's page, on two of three nodes, in a network that <see cref="OwnNetwork"/> made. Prints a line for each thing that was seen.</summary>
 internal static class Pages
 {
+    /// <summary>Keeps in <c>seen</c> how many frames of others a page has shown, and the longest time without one.</summary>
+    public const string Seeing = """
+        window.seen = { last: 0, longest: 0, pictures: 0 };
+        setInterval(() => {
+          for (const video of document.querySelectorAll('#people video')) {
+            if (video.watched || video.dataset.user === new URLSearchParams(location.search).get('user')) continue;
+            video.watched = true;
+            const next = () => {
+              const now = performance.now();
+              if (seen.last) seen.longest = Math.max(seen.longest, now - seen.last);
+              seen.last = now;
+              seen.pictures++;
+              video.requestVideoFrameCallback(next);
+            };
+            video.requestVideoFrameCallback(next);
+          }
+        }, 10);
+        """;
+
     private const string Conference = "standup";
     private static readonly Stopwatch s_watch = Stopwatch.StartNew();
 
@@ -70,39 +89,23 @@ internal static class Pages
         return (carrier, await LongestAsync(people));
     }
 
-    private static async Task<double> LongestAsync(IPage[] people) => (await Task.WhenAll(people.Select(page => page.EvaluateAsync<double>("seen.longest")))).Max() / 1_000;
+    public static async Task<double> LongestAsync(IPage[] people) => (await Task.WhenAll(people.Select(page => page.EvaluateAsync<double>("seen.longest")))).Max() / 1_000;
 
     /// <summary>Index of the node over which their pictures go.</summary>
-    private static async Task<int> NodeOfAsync(IPage page) => int.Parse((await page.EvaluateAsync<string>("document.querySelector('#conference').dataset.node"))["node".Length..], CultureInfo.InvariantCulture) - 1;
+    public static async Task<int> NodeOfAsync(IPage page) => int.Parse((await page.EvaluateAsync<string>("document.querySelector('#conference').dataset.node"))["node".Length..], CultureInfo.InvariantCulture) - 1;
 
     private static async Task<IPage> EnterAsync(IBrowser browser, int node, string user)
     {
         var page = await (await browser.NewContextAsync(new() { Permissions = ["camera", "microphone"] })).NewPageAsync();
         page.PageError += (_, error) => Console.WriteLine($"{user}'s page: {error}");
         page.Console += (_, line) => Console.WriteLine($"{user}'s page: {line.Text}");
-        await page.AddInitScriptAsync(CallSteps.Watch + """
-            window.seen = { last: 0, longest: 0, pictures: 0 };
-            setInterval(() => {
-              for (const video of document.querySelectorAll('#people li:not(.own) video')) {
-                if (video.watched) continue;
-                video.watched = true;
-                const next = () => {
-                  const now = performance.now();
-                  if (seen.last) seen.longest = Math.max(seen.longest, now - seen.last);
-                  seen.last = now;
-                  seen.pictures++;
-                  video.requestVideoFrameCallback(next);
-                };
-                video.requestVideoFrameCallback(next);
-              }
-            }, 10);
-            """);
+        await page.AddInitScriptAsync(CallSteps.Watch + Seeing);
         await page.GotoAsync($"{SampleNodes.UrlOf(node)}/conference.html?user={user}&name={Conference}");
         await page.ClickAsync("#join");
         return page;
     }
 
-    private static async Task SeesAsync(IPage page)
+    public static async Task SeesAsync(IPage page)
     {
         var before = await page.EvaluateAsync<int>("seen.pictures");
         await page.WaitForFunctionAsync("before => seen.pictures >= before + 5", before, new() { Timeout = 20_000 });

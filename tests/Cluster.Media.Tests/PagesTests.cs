@@ -6,7 +6,7 @@ public sealed class PagesTests(ITestOutputHelper log)
     public Task A_conference_on_the_page_goes_on_when_the_node_that_carries_it_is_killed() => PassesAsync("pages", "pictures again");
 
     [Fact]
-    public Task People_check_their_devices_share_a_screen_admit_a_guest_and_meet_again() => PassesAsync("call", "the next meeting");
+    public Task People_check_their_devices_share_a_screen_admit_a_guest_meet_again_and_hold_a_webinar() => PassesAsync("call", "off the stage");
 
     [Fact]
     public Task People_chat_on_the_page_and_go_on_when_a_node_is_killed() => PassesAsync("chat", "goes on at another node");

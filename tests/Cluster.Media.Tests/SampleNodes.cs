@@ -13,6 +13,7 @@ internal sealed class SampleNodes : IAsyncDisposable
 
     private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("actorcluster-pages-");
     private readonly List<NodeProcess> _nodes;
+    private readonly Dictionary<int, string[]> _commands = [];
 
     /// <param name="count">How many.</param>
     /// <param name="withMedia">Whether each has a Janus.</param>
@@ -59,6 +60,13 @@ internal sealed class SampleNodes : IAsyncDisposable
         }
     }
 
+    /// <summary>Starts a node that has ended, and waits until it is ready.</summary>
+    public Task RestartAsync(int node)
+    {
+        _nodes[node] = Start(node);
+        return ReadyAsync(node);
+    }
+
     public void KillJanus(int node) =>
         Process.GetProcessesByName("janus").Single(p => File.ReadAllText($"/proc/{p.Id}/stat").Split(' ')[3] == $"{this[node].Id}").Kill();
 
@@ -77,8 +85,12 @@ internal sealed class SampleNodes : IAsyncDisposable
         [
             .. wrapper, "dotnet", Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"), "--urls", UrlOf(node), "--Cluster:Node:Name", $"node{node + 1}", "--Cluster:Data", _data.FullName, "--Cluster:Secret", "only for this test", .. media, .. more,
         ];
-        return NodeProcess.Start(command[0], command[1..], Path.Combine(_data.FullName, $"node{node + 1}.log"));
+        _commands[node] = command;
+        return Start(node);
     }
+
+    private NodeProcess Start(int node) =>
+        NodeProcess.Start(_commands[node][0], _commands[node][1..], Path.Combine(_data.FullName, $"node{node + 1}.log"));
 
     private async Task ReadyAsync(int node)
     {

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
+import { Silence } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-silence.js';
 import { PictureSizes } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-sizes.js';
 import de from '../../src/Cluster.Gateway/wwwroot/room/languages/de.js';
 import fr from '../../src/Cluster.Gateway/wwwroot/room/languages/fr.js';
@@ -93,6 +94,15 @@ await runCases({
   'a small tile gets the small picture, but the main one of a phone does not'() {
     const isSmall = (clientWidth, pageWidth) => new PictureSizes().isSmall({ isConnected: true, clientWidth }, 1, 0, pageWidth);
     assert.deepEqual([isSmall(336, 1280), isSmall(336, 360), isSmall(160, 360), isSmall(400, 1280)], [true, false, true, false]);
+  },
+
+  'a silent connection is replaced, and the next silent one later'() {
+    const silence = new Silence();
+    const firstAt = (connection, from, heard = () => 7, isExpected = true) => Array.from({ length: 60 }, (_, i) => from + i)
+      .find(second => silence.isTooLong(connection, heard(second), isExpected, second * 1000));
+    assert.deepEqual([firstAt({}, 0), firstAt({}, 100)], [5, 110]);
+    assert.equal(firstAt({}, 200, second => Math.min(second, 230)), 235);
+    assert.equal(firstAt({}, 300, () => 0, false), undefined);
   },
 
   'a connection that loses packets gets small pictures, for longer each time'() {

@@ -5,12 +5,12 @@ import { Silence, reportedAt } from './actor-cluster-silence.js';
 import { PictureSizes, cameraEncodings, packetsOf } from './actor-cluster-sizes.js';
 
 const PICTURES_MAX = 9; // So many a person receives: screens first, then the cameras of whoever spoke last.
-const GATHERED_WITHIN_MS = 1000;
 const VOICES_MAX = 51; // With the pictures 60 streams, as many as a media server sends to one person.
 const RETRY_MS = [100, 200, 400, 800, 1500, 3000, 6000, 10000];
 const TOLD_AFTER = 5; // Failures, or three seconds.
 const LEFT_BEHIND_MS = 5000;
 const SHOWN_WITHIN_MS = 300; // Closing a connection holds up the page, so a new picture is painted first.
+const STILL_AFTER_MS = 400;
 const LISTEN_EVERY_MS = 300;
 const COUNT_EVERY_MS = 2000;
 const SPEAKS_ABOVE = 0.02; // Of an audio level from 0 to 1.
@@ -41,6 +41,9 @@ export class ConferenceMedia {
   #countedAt = 0;
   #lookedAt = '';
   #blocked = new Set();
+  /** Tracks whose element has nothing to show yet. */
+  #starting = new WeakMap();
+  #unsentCandidates = new WeakMap();
 
   constructor(conference, calls, me) {
     [this.#conference, this.#calls, this.#me] = [conference, calls, me];
@@ -152,9 +155,9 @@ export class ConferenceMedia {
       }
       if (isNew && sending.senders.size > 0) {
         await sending.pc.setLocalDescription();
-        await gathered(sending.pc);
         const { sdp } = await this.#calls.publish({ sdp: sending.pc.localDescription.sdp, kinds: [...sending.senders.keys()] });
         await sending.pc.setRemoteDescription({ type: 'answer', sdp });
+        this.#trickle(sending.pc, 'send');
       }
       this.#stillIn(turn);
       if (!this.#maySend) throw new Error('The user has left the stage meanwhile.');
@@ -184,9 +187,9 @@ export class ConferenceMedia {
       try {
         await pc.setRemoteDescription({ type: 'offer', sdp: offer.sdp });
         await pc.setLocalDescription();
-        await gathered(pc);
         await this.#calls.answer({ sdp: pc.localDescription.sdp });
         this.#stillIn(turn);
+        this.#trickle(pc, 'receive');
       } catch (error) {
         if (isNew) pc.close();
         throw error;
@@ -200,8 +203,12 @@ export class ConferenceMedia {
     for (const { mid, user, kind } of offer.sections) {
       const key = keyOf(user, kind);
       const track = tracks.get(mid);
-      if (track && this.#shown.get(key)?.track !== track) play(track, element => this.#start(element), async element => {
-        if (kind !== 'audio') await settled(this.#shown.get(key)?.element, element);
+      if (!track || this.#shown.get(key)?.track === track || this.#starting.get(track) === key) continue;
+      this.#starting.set(track, key);
+      play(track, element => this.#start(element), async element => {
+        if (kind !== 'audio' && this.#moves(key)) await settled(this.#shown.get(key).element, element);
+        if (this.#starting.get(track) !== key) return void (element.srcObject = null); // The section carries another stream by now.
+        this.#starting.delete(track);
         if (this.#shown.get(key)?.track !== track && this.#receiving?.pc === pc && this.#sends(user, kind)) this.#show(key, { track, element });
         else element.srcObject = null;
       });
@@ -284,10 +291,14 @@ export class ConferenceMedia {
     this.#receiving = null;
   }
 
+  /** Whether the picture that is shown has had a new frame a moment ago. */
+  #moves(key) { return performance.now() - this.#shown.get(key)?.frameAt < STILL_AFTER_MS; }
+
   /** What is shown gives way only to something that is there: nobody sees a gap. */
   #show(key, shown) {
     if (shown) this.#shown.set(key, shown);
     else this.#shown.delete(key);
+    if (shown?.track.kind === 'video') noteFrames(shown);
     this.onStream(...JSON.parse(key), shown?.element ?? null);
     this.#closeFormer();
   }
@@ -301,7 +312,19 @@ export class ConferenceMedia {
   #connect(onFailed) {
     const pc = new RTCPeerConnection({ iceServers: this.#iceServers });
     pc.onconnectionstatechange = () => { if (pc.connectionState === 'failed') onFailed(pc); };
+    this.#unsentCandidates.set(pc, []);
+    pc.addEventListener('icecandidate', ({ candidate }) => candidate?.candidate && this.#unsentCandidates.get(pc).push(candidate.candidate));
     return pc;
+  }
+
+  /** A description does not wait for the ICE candidates. They follow once the server has the connection. */
+  #trickle(pc, way) {
+    pc.onicecandidate = () => {
+      const candidates = this.#unsentCandidates.get(pc).splice(0);
+      if (candidates.length === 0 || pc.connectionState === 'connected') return;
+      this.#calls.candidates({ way, candidates }).catch(() => {}); // The connection has been replaced.
+    };
+    pc.onicecandidate();
   }
 
   #listen() {
@@ -381,16 +404,11 @@ function closeLater(pc, ms) {
   setTimeout(() => pc.close(), ms);
 }
 
-/** All ways to this browser are in the description then, or those that were found in time. */
-function gathered(pc) {
-  if (pc.iceGatheringState === 'complete') return Promise.resolve();
-  return new Promise(done => {
-    const limit = setTimeout(done, GATHERED_WITHIN_MS);
-    pc.addEventListener('icegatheringstatechange', () => {
-      if (pc.iceGatheringState !== 'complete') return;
-      clearTimeout(limit);
-      done();
-    });
+/** Keeps the time of an element's last frame. A browser that does not tell it shows a new picture at once. */
+function noteFrames(shown) {
+  shown.element.requestVideoFrameCallback?.(() => {
+    shown.frameAt = performance.now();
+    noteFrames(shown);
   });
 }
 

@@ -8,6 +8,14 @@ public sealed class MediaOptionsTests
     public void Nothing_need_be_set() => Assert.Empty(MediaOptionsValidator.Faults(new()));
 
     [Theory]
+    [InlineData("vpn0", "40001-44000", "Cluster:Media:RelayAddress is 'vpn0'")]
+    [InlineData("0.0.0.0", "40001-44000", "Cluster:Media:RelayAddress is '0.0.0.0'")]
+    [InlineData("10.8.0.2", "40001-40002", "give three ports or more")]
+    [InlineData("10.8.0.2", "39000-44000", "overlaps Cluster:Media:UdpPorts")]
+    public void A_wrong_setting_of_relays_is_named(string address, string ports, string fault) =>
+        Assert.Contains(fault, Assert.Single(MediaOptionsValidator.Faults(new() { RelayAddress = address, RelayPorts = ports })));
+
+    [Theory]
     [InlineData("20000-40000", true)]
     [InlineData("1024-65535", true)]
     [InlineData("1000-2000", false)]

@@ -63,7 +63,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
 
     public MembershipStatus StandingOf(string user, bool withState)
     {
-        lock (_lock) return new MembershipStatus(_room.JoinedSeq(user), Head, _members, withState ? _room.StateFor(user) : null) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
+        lock (_lock) return new MembershipStatus(_room.JoinedSeq(user), Head, _members, withState ? _room.StateFor(user, default) : null) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
     }
 
     public void Follow(IEntityListener listener)
@@ -132,7 +132,12 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         {
             client.Handled(id.Sequence);
             var refusal = new RoomReply(decision.Refusal, decision.KnownSeq, _room.Members)
-            { Head = _decided, ReadsFrom = _room.ReadsFrom(command.User), Remark = decision.KnownSeq > 0 ? ReplyRemark.AlreadyIn : ReplyRemark.None };
+            {
+                Head = _decided,
+                ReadsFrom = _room.ReadsFrom(command.User),
+                Remark = decision.KnownSeq > 0 ? ReplyRemark.AlreadyIn : ReplyRemark.None,
+                Starts = decision.Starts,
+            };
             return () => answer.SetResult(refusal);
         }
         if (client.HasHandled(id.Sequence) && after != IRoomHost.Unordered) return TooOld; // A later one took effect: now it would turn their order round.
@@ -140,7 +145,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         var changes = _room.Apply(item.Event, item.Seq);
         var reply = new RoomReply(decision.Refusal, decision.Refusal == RoomRefusal.None
             ? item.Seq : 0, _room.Members)
-        { ReadsFrom = _room.ReadsFrom(command.User) };
+        { ReadsFrom = _room.ReadsFrom(command.User), Starts = decision.Starts };
         if (decision.Refusal == RoomRefusal.None) client.Executed(id.Sequence, reply);
         else client.Handled(id.Sequence);
         return () =>

@@ -13,7 +13,8 @@ namespace ActorCluster.Gateway.Tests;
 public sealed class EventFormatTests
 {
     /// <summary>Properties of events that only the rooms need. Any other property must show in the formats.</summary>
-    private static readonly string[] s_internal = ["IsAttended", "IsOwned", "IsAdmin", "IsGuest", "IsReplaced", "Device", "UpTo"];
+    private static readonly string[] s_internal =
+        ["IsAttended", "IsOwned", "IsAdmin", "IsGuest", "IsReplaced", "Device", "UpTo", "IsOfAudience", "IsMove", "Zone"];
 
     private static readonly Type[] s_types =
         [.. typeof(RoomEvent).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(RoomEvent)) && !type.IsAbstract)];

@@ -70,7 +70,9 @@ internal sealed class World
             case "guestLink":
                 return ((ConferenceModel)call.Room!).Leads(call) ? Outcome.Done : "NotHost";
             case var name when s_mediaCalls.Contains(name):
-                return stay is null ? "MediaRefused" : "MediaUnavailable"; // The node has no media server.
+                var conference = (ConferenceModel)call.Room!;
+                var isAllowed = stay is not null && (name != "publish" || conference.MaySend(conference.Of(call.User)));
+                return !isAllowed ? "MediaRefused" : "MediaUnavailable"; // The node has no media server.
             case "do" when Invites(call) && HasBlocked(call.Whom, call.User):
                 return "Blocked";
             case "do" when Invites(call) && call.Room!.Invited.TryGetValue(call.Whom, out var inviter)
