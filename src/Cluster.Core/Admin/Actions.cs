@@ -127,6 +127,8 @@ internal sealed class Actions(NodeState node, ChatHost chat, IDrains drains, ICo
         {
             if ((await chat.OwnStateAsync(key, "").ConfigureAwait(false)).Conference?.Media is not { Life: not 0 } media)
                 return new(false, $"Conference {conference} has no audio or video on any node.");
+            if (media.Node == to && media.HasRelays && tries == 0)
+                return new(false, $"{to} is the home server of conference {conference} already. Participants on other servers stay there.");
             if (media.Node == to) return new(true, $"Conference {conference} goes over {to}.");
             if ((await places.ExplainAsync(new PlacementRequest(conference)).ConfigureAwait(false)).Candidates.FirstOrDefault(c => c.Node == to)?.Obstacle is { } obstacle)
                 return new(false, $"Conference {conference} cannot move to {to}: the node {obstacle}.");

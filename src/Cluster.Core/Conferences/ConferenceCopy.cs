@@ -10,6 +10,8 @@ internal sealed class ConferenceCopy
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _head;
 
+    public bool IsClosed => Read(_ => _head == long.MaxValue);
+
     public void Restore(ConferenceState state, long head) => Change(head, () => _conference.Restore(new RoomSnapshot(null, [], [], state)));
 
     public void Apply(RoomItem item) => Change(item.Seq, () => _conference.Apply(item.Event, item.Seq));

@@ -35,7 +35,9 @@ internal sealed class RoomConnections(string name, long life, IMediaServer serve
         if (person.Standing != PersonStanding.Here)
         {
             await RemoveAsync(call.Person).ConfigureAwait(false);
-            throw new MediaException(MediaFailure.Refused, $"You are not in conference {name} any more.");
+            throw conference.IsClosed // Then it may not know a newcomer.
+                ? new MediaException(MediaFailure.NotThere, $"The media room of conference {name} is ending; ask again.")
+                : new MediaException(MediaFailure.Refused, $"You are not in conference {name} any more.");
         }
 
         return call.Request is MediaRequest.Publish && await StopUnlessOnStageAsync(call.Person).ConfigureAwait(false) ? MediaReply.NotOnStage : reply;
@@ -90,10 +92,13 @@ internal sealed class RoomConnections(string name, long life, IMediaServer serve
         }
     }
 
-    private Task<MediaOffer> SubscribeAsync(string person, MediaRequest.Subscribe subscribe) =>
-        relays is not null && conference.Read(known => known.Media.HasRelays ? OriginsOf(subscribe.Streams, known) : null) is { } origins
-            ? relays.SubscribeAsync(person, origins, subscribe.Small)
-            : server.SubscribeAsync(name, person, subscribe.Streams);
+    private Task<MediaOffer> SubscribeAsync(string person, MediaRequest.Subscribe subscribe)
+    {
+        if (relays is not null && conference.Read(known => known.Media.HasRelays ? OriginsOf(subscribe.Streams, known) : null) is { } origins)
+            return relays.SubscribeAsync(person, origins, subscribe.Small);
+        relays?.Forget(person);
+        return server.SubscribeAsync(name, person, subscribe.Streams);
+    }
 
     /// <summary>A sender without a server is left out, like a stream that nobody sends.</summary>
     private Dictionary<MediaStream, long> OriginsOf(IEnumerable<MediaStream> streams, Conference known) => streams.Distinct()

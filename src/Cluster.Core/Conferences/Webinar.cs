@@ -26,12 +26,15 @@ internal static class Webinar
             Then = decision.Then?.Select(Marked).ToList(),
         };
 
+        bool Leaves(string user) => decision.Event is LeftEvent left && left.User == user;
+
         RoomEvent Marked(RoomEvent happened) => happened switch
         {
             JoinedEvent joined => joined with { IsOfAudience = !joined.IsAdmin && !personOf(joined.User).IsHost },
             LeftEvent or ConferenceEvent.Assigned { User.Length: > 0 } => happened with { IsOfAudience = !IsListed(plan, personOf(happened.User)) },
             ConferenceEvent.Waits waits => waits with { IsOfAudience = !plan.HasLobby && !waits.IsGuest },
-            ConferenceEvent.Did did when MayChangeList(did.Act) && personOf(did.Whom) is { Standing: PersonStanding.Here } whom =>
+            ConferenceEvent.Did did when MayChangeList(did.Act) && !Leaves(did.Whom)
+                && personOf(did.Whom) is { Standing: PersonStanding.Here } whom =>
                 did with { IsListed = IsListed(plan, whom.After(did, plan)) },
             _ => happened,
         };

@@ -14,6 +14,9 @@ internal sealed class FakeRelayServer : FakeMediaServer, IRelayServer
     /// <summary>Thrown when it is to receive a relay.</summary>
     public MediaException? Failure { get; set; }
 
+    /// <summary>It waits for this before it receives a relay.</summary>
+    public Task Receiving { get; set; } = Task.CompletedTask;
+
     /// <summary>The senders whom it relays to other servers, once for each.</summary>
     public string Sent => string.Join(' ', _sent.Values.SelectMany(targets => targets).Select(target => target.Source).Order());
 
@@ -28,11 +31,12 @@ internal sealed class FakeRelayServer : FakeMediaServer, IRelayServer
 
     public Task RefreshAsync(string room, IReadOnlyCollection<string> sources) => Task.CompletedTask;
 
-    public Task<IReadOnlyList<RelayTarget>> ReceiveAsync(string room, long origin, IReadOnlyList<RelaySource> sources)
+    public async Task<IReadOnlyList<RelayTarget>> ReceiveAsync(string room, long origin, IReadOnlyList<RelaySource> sources)
     {
+        await Receiving;
         if (Failure is not null && sources.Count > 0) throw Failure;
         _received[origin] = sources;
-        return Task.FromResult<IReadOnlyList<RelayTarget>>([.. sources.Select(source => new RelayTarget(source.Id, "127.0.0.1", 2, 1, 1_000))]);
+        return [.. sources.Select(source => new RelayTarget(source.Id, "127.0.0.1", 2, 1, 1_000))];
     }
 
     public Task<MediaOffer> SubscribeAsync(string room, string person, IReadOnlyDictionary<MediaStream, long> origins) => SubscribeAsync(

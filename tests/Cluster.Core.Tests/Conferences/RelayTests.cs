@@ -97,6 +97,20 @@ public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_relay_that_its_origin_has_not_confirmed_in_time_is_not_offered()
+    {
+        await BeginAsync();
+        var slow = new TaskCompletionSource();
+        Branch.Receiving = slow.Task;
+
+        var offer = await CallAsync("eve", new MediaRequest.Subscribe([new MediaStream("ann", MediaKind.Audio)]));
+        slow.SetResult();
+
+        Assert.Equal((null, 0), (offer.Failure, offer.Sections.Length));
+        await HearsAsync("eve", "ann");
+    }
+
+    [Fact]
     public async Task The_audience_of_a_webinar_cannot_send_and_is_cut_off_when_it_leaves_the_stage()
     {
         await Conferences.ScheduleAsync("call", "ann", new() { IsWebinar = true });

@@ -57,6 +57,12 @@ public class RoomWireTests
         ["room.here.v1"] = ("0A0472616B75", new EntityLocated("raku")),
         ["media.call.v1"] = ("0A077374616E6475701203616E6E2203763D302A0200014803", new MediaCall("standup", "ann", 3, new MediaRequest.Publish("v=0", [MediaKind.Audio, MediaKind.Camera]))),
         ["media.reply.v1"] = ("0A03763D3010011A0C0A013012070A03626F62100220012A026E6F", new MediaReply("v=0") { IsNew = true, Sections = [new MediaSection("0", new MediaStream("bob", MediaKind.Screen))], Failure = MediaFailure.Refused, Text = "no" }),
+        ["media.relay-call.v1"] = ("0A016310051A070A03616E6E100122100A017312033A3A3118062007280830012A016B", new RelayCall(
+            "c", 5, [new("ann", MediaKind.Camera)], [new RelayTarget("s", "::1", 6, 7, 8) { IsSmall = true }], ["k"])),
+        ["media.relay-reply.v1"] = ("0A120A070A03616E6E100112017318012009280A10031A0174", new RelayReply(
+            [new RelaySource(new("ann", MediaKind.Camera), "s", new RtpFormat(true, 9, 10))], MediaFailure.Full, "t")),
+        ["media.server-wanted.v1"] = ("0A01631203616E6E1A04726F6D65", new ServerWanted("c", "ann", "rome")),
+        ["media.relay-failed.v1"] = ("0A0163100B180C", new RelayFailed("c", 11, 12)),
         ["media.leaves.v1"] = ("0A077374616E64757010071801", new MediaLeaves("standup", 7, IsLost: true)),
     };
 
@@ -80,6 +86,8 @@ public class RoomWireTests
         foreach (var command in commands) Same(new RoomCall(ConferenceKey.Of("standup"), 1, command, Id, 0));
         var state = new ConferenceState("ann", s_plan, IsStarted: true, IsLocked: true, HasEnded: true, [new Person("ann", PersonStanding.Here, 3, true, true, true, MediaKinds.Camera, true), new Person("bob", PersonStanding.Waiting, 4)], new MediaPlace("node1", 7, "it has room")) { IsPinned = true };
         Same(new RoomSnapshot("ann", [], [], state));
+        Same(new StoredEvent(new ConferenceEvent.Did("ann", ConferenceAct.Unstage, "bob", MediaKinds.None) { IsListed = false }, 3, default, 4));
+        Same(new StoredEvent(new ConferenceEvent.Placed(new("n", 2, "why") { HasRelays = true }), 3, default, 4));
         Same(new RoomQuery("x", 1, "ann", WithState: true));
         Same(new EntitySubscribe("x") { Attending = ["ann", "bob"] });
         Same(new EntityAnswers([new EntityAnswer(1, new MembershipStatus(1, 2, 3, state))]));

@@ -47,6 +47,9 @@ internal sealed class Offices
             string[] steps =
                 ["link set lo up", $"addr add {AddressOf(office)}/24 dev wan{office}", $"link set wan{office} up", $"route add default dev wan{office}"];
             foreach (var step in steps) await OwnNetwork.ChangeAsync($"nsenter -n -t {network} ip {step}");
+
+            // Then every open port of that range is a relay's.
+            await OwnNetwork.ChangeAsync($"nsenter -n -t {network} sysctl -qw net.ipv4.ip_local_reserved_ports={FirstRelayPort}-{LastRelayPort}");
         }
 
         var offices = new Offices(holder.Id, hasRelays);
@@ -107,8 +110,6 @@ internal sealed class Offices
 
     private async Task<Callers> OpenAsync(IPlaywright playwright, int office)
     {
-        // Browsers then take no port of the relays' range for themselves.
-        await ChangeAsync(office, $"sysctl -qw net.ipv4.ip_local_reserved_ports={FirstRelayPort}-{LastRelayPort}");
         var launcher = Path.Combine(Nodes.Folder, $"chromium{office}");
         await File.WriteAllTextAsync(launcher, $"#!/bin/sh\nexec {string.Join(' ', In(office))} {SampleNodes.Chromium} \"$@\"\n");
         await OwnNetwork.ChangeAsync($"chmod +x {launcher}");

@@ -42,6 +42,8 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
         var conference = ConferenceKey.Of(link.Conference);
         if ((await context.AllowedAsync(RoomEffects.Read, [conference]).ConfigureAwait(false)).Count == 0) return Shown([]);
         var standing = await context.Host.MembershipAsync(conference, context.Caller.User, withState: true).ConfigureAwait(false);
+        if (standing is { JoinedSeq: > 0, Conference.Plan.IsWebinar: true }) // A guest's own view only counts the audience.
+            standing = await context.Host.MembershipAsync(conference, "", withState: true).ConfigureAwait(false);
         var here = standing.Conference?.People.Where(person => person.Standing == PersonStanding.Here).Select(person => person.Name) ?? [];
         return Ids.Intersect(here).ToList() is { Count: > 0 } ids ? await DescribeAsync(context, ids).ConfigureAwait(false) : Shown([]);
     }

@@ -32,8 +32,12 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
             .. origins.Where(stream => stream.Value != 0)
                 .Select(stream => new Wish(stream.Value, stream.Key, stream.Key.Kind == MediaKind.Camera && small.Contains(stream.Key.Person))),
         ];
-        await Set(person, wishes).WaitAsync(s_patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return await server.SubscribeAsync(room, person, origins).ConfigureAwait(false);
+        var rounds = Set(person, wishes);
+        await ((Task)Task.WhenAll(rounds.Values)).WaitAsync(s_patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // Without a round, a relay may be that of a sender's former connection.
+        var current = origins.Where(stream => stream.Value == 0 || rounds.GetValueOrDefault(stream.Value) is { IsCompleted: true, Result: true });
+        return await server.SubscribeAsync(room, person, current.ToDictionary()).ConfigureAwait(false);
     }
 
     public void Forget(string person) => _ = Set(person, []);
@@ -53,8 +57,8 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
         lock (_lock) _links.GetValueOrDefault(origin)?.AskForKeyFrame(source);
     }
 
-    /// <summary>The task is complete when the links of the new wishes have made a round.</summary>
-    private Task Set(string person, List<Wish> wishes)
+    /// <summary>Returns the next round of each origin of the new wishes.</summary>
+    private Dictionary<long, Task<bool>> Set(string person, List<Wish> wishes)
     {
         lock (_lock)
         {
@@ -62,7 +66,7 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
             if (_isClosed) wishes = [];
             if (wishes.Count > 0) _wishes[person] = wishes;
             foreach (var origin in (former ?? []).Select(wish => wish.Origin).Distinct()) _ = _links.GetValueOrDefault(origin)?.ReconcileAsync();
-            return Task.WhenAll(wishes.Select(wish => wish.Origin).Distinct().Select(origin => LinkTo(origin).ReconcileAsync()));
+            return wishes.Select(wish => wish.Origin).Distinct().ToDictionary(origin => origin, origin => LinkTo(origin).ReconcileAsync());
         }
     }
 

@@ -17,7 +17,7 @@ internal sealed class RelayLink
     private readonly long _origin;
     private readonly IRelayServer _server;
     private readonly IRelayPeers _peers;
-    private TaskCompletionSource _nextRound = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TaskCompletionSource<bool> _nextRound = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile List<(MediaStream Stream, RelayTarget Target)> _relays = [];
 
     public RelayLink(string room, long origin, IRelayServer server, IRelayPeers peers)
@@ -30,8 +30,8 @@ internal sealed class RelayLink
 
     public int Count => _relays.Count;
 
-    /// <summary>Completes after a round that began after this call, whether or not it succeeded.</summary>
-    public Task ReconcileAsync()
+    /// <summary>Completes after a round that began after this call, with whether it succeeded.</summary>
+    public Task<bool> ReconcileAsync()
     {
         lock (_lock)
         {
@@ -54,7 +54,7 @@ internal sealed class RelayLink
         do
         {
             await _wakeUps.Reader.ReadAsync().ConfigureAwait(false);
-            TaskCompletionSource round;
+            TaskCompletionSource<bool> round;
             List<string> keyFrames;
             lock (_lock)
             {
@@ -64,37 +64,38 @@ internal sealed class RelayLink
                 _keyFrames.Clear();
             }
 
-            await TryRoundAsync(wanted(), keyFrames).ConfigureAwait(false);
-            round.SetResult();
+            round.SetResult(await TryRoundAsync(wanted(), keyFrames).ConfigureAwait(false));
         }
         while (Count > 0 || !tryEnd());
-        _nextRound.SetResult();
+        _nextRound.SetResult(false);
     }
 
-    private async Task TryRoundAsync(IReadOnlyDictionary<MediaStream, bool> wanted, List<string> keyFrames)
+    private async Task<bool> TryRoundAsync(IReadOnlyDictionary<MediaStream, bool> wanted, List<string> keyFrames)
     {
         try
         {
-            await RoundAsync(wanted, keyFrames).ConfigureAwait(false);
+            return await RoundAsync(wanted, keyFrames).ConfigureAwait(false);
         }
         catch (MediaException failure)
         {
             if (wanted.Count == 0) _relays = []; // The room is ending.
             else if (failure.Kind is MediaFailure.Refused or MediaFailure.Full) _peers.ReportFailure(_room, _origin, failure.Message);
+            return false;
         }
     }
 
     /// <summary>A new relay takes two calls: the origin describes the stream, and is then told where to send it.</summary>
-    private async Task RoundAsync(IReadOnlyDictionary<MediaStream, bool> wanted, List<string> keyFrames)
+    private async Task<bool> RoundAsync(IReadOnlyDictionary<MediaStream, bool> wanted, List<string> keyFrames)
     {
         var call = new RelayCall(_room, _peers.Self, [.. wanted.Keys], TargetsFor(wanted), keyFrames);
         var reply = await AskAsync(call).ConfigureAwait(false);
-        if (reply.Failure == MediaFailure.Unavailable && wanted.Count > 0) return; // The relays may well be flowing.
+        if (reply.Failure == MediaFailure.Unavailable && wanted.Count > 0) return false; // The relays may well be flowing.
 
         var targets = await _server.ReceiveAsync(_room, _origin, reply.Sources).ConfigureAwait(false);
         _relays = [.. reply.Sources.Join(targets, source => source.Id, target => target.Source, (source, target) => (source.Stream, target))];
         var next = call with { Targets = TargetsFor(wanted), KeyFrames = [] };
         if (next.Targets.Except(call.Targets).Any()) await AskAsync(next).ConfigureAwait(false);
+        return true;
     }
 
     private async Task<RelayReply> AskAsync(RelayCall call)
