@@ -7,7 +7,7 @@
 #   ./test.sh --all            Both tiers.
 #   ./test.sh --without-media  Both tiers, without Janus and browsers. With --system, only that tier.
 #   ./test.sh --days-ahead N   Both tiers, or the one named, with the wall clock of every process set forward.
-#   ./test.sh --long           What both leave out for time: some failure scenarios, Firefox, simulcast, and every benchmark once and small.
+#   ./test.sh --long           What both leave out for time: some failure scenarios, Firefox, simulcast, the template, and every benchmark.
 #   ./test.sh --model          The model-based test at full size: 2,000 sequences on SQLite and 200 on PostgreSQL.
 #   ./test.sh --model-faults   Plants each fault of tests/model-faults/ in a copy, and says whether the model finds it.
 #   ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--scenario NAME] [--existing-cluster akka|store] [--json]
@@ -112,7 +112,9 @@ the packed examples, real time limits, and the linters."
   long)
     prepare_system faults long s3 media
     build
-    for name in MultiNode Media; do run_tests $name Duration=long; done
+    for name in Gateway Core MultiNode Media; do run_tests $name Duration=long; done
+    say "The README in a fresh clone, the template, Aspire and Blazor WebAssembly"
+    run_script tests/packages/run.sh --long
     rows=$($bench list) && [ -n "$rows" ] || fail "the bench does not list its rows."
     run_benches $rows
     finish

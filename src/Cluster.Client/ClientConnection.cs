@@ -1,6 +1,8 @@
 using System.Buffers;
 using System.Net;
 using System.Net.WebSockets;
+using System.Runtime.Versioning;
+using System.Text;
 
 namespace ActorCluster.Client;
 
@@ -8,9 +10,9 @@ namespace ActorCluster.Client;
 internal sealed class ClientConnection(ClusterClientOptions options, CancellationToken stopping) : IDisposable
 {
 #if NET9_0_OR_GREATER
-    public const bool HasKeepAliveTimeout = true;
+    public static bool HasKeepAliveTimeout => !OperatingSystem.IsBrowser();
 #else
-    public const bool HasKeepAliveTimeout = false;
+    public static bool HasKeepAliveTimeout => false;
 #endif
 
     private const int FirstBufferBytes = 4096;
@@ -35,18 +37,16 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
 
     /// <summary>The HTTP status with which the server rejected the sign-in; null if it did not.</summary>
     public HttpStatusCode? SignInRejection =>
-        _socket.HttpStatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden ? _socket.HttpStatusCode : null;
+        !OperatingSystem.IsBrowser() && _socket.HttpStatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden
+            ? _socket.HttpStatusCode
+            : null;
 
     /// <summary>Opens the _socket.</summary>
     /// <exception cref="OperationCanceledException">The host did not take it within <paramref name="limit"/>, or the client is stopping.</exception>
     public async Task ConnectAsync(Uri host, string accessToken, TimeSpan limit)
     {
-        _socket.Options.KeepAliveInterval = options.SilenceLimit / 3;
-#if NET9_0_OR_GREATER
-        if (!options.WatchesSilence) _socket.Options.KeepAliveTimeout = options.SilenceLimit - options.SilenceLimit / 3;
-#endif
-        _socket.Options.CollectHttpResponseDetails = true;
-        if (accessToken.Length > 0) _socket.Options.SetRequestHeader("Authorization", "Bearer " + accessToken);
+        if (OperatingSystem.IsBrowser()) PrepareInBrowser(accessToken);
+        else Prepare(accessToken);
         options.ConfigureSocket?.Invoke(_socket.Options);
         using var within = Within(limit);
         await _socket.ConnectAsync(GatewayAddress.ForSocket(host, options), within.Token).ConfigureAwait(false);
@@ -119,6 +119,26 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
         _socket.Dispose();
         var buffer = Interlocked.Exchange(ref _buffer, []);
         if (buffer.Length > 0) ArrayPool<byte>.Shared.Return(buffer);
+    }
+
+    [UnsupportedOSPlatform("browser")]
+    private void Prepare(string accessToken)
+    {
+        _socket.Options.KeepAliveInterval = options.SilenceLimit / 3;
+#if NET9_0_OR_GREATER
+        if (!options.WatchesSilence) _socket.Options.KeepAliveTimeout = options.SilenceLimit - options.SilenceLimit / 3;
+#endif
+        _socket.Options.CollectHttpResponseDetails = true;
+        if (accessToken.Length > 0) _socket.Options.SetRequestHeader("Authorization", "Bearer " + accessToken);
+    }
+
+    /// <summary>A browser sets no headers, so the token goes as a subprotocol. The server then tells a rejection by a frame.</summary>
+    private void PrepareInBrowser(string accessToken)
+    {
+        if (accessToken.Length == 0) return;
+        var encoded = Convert.ToBase64String(Encoding.UTF8.GetBytes(accessToken)).Replace('+', '-').Replace('/', '_').TrimEnd('=');
+        _socket.Options.AddSubProtocol("actorcluster.v1");
+        _socket.Options.AddSubProtocol($"actorcluster.bearer.{encoded}");
     }
 
     private void Grow()

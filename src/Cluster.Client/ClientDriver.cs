@@ -278,6 +278,9 @@ internal sealed class ClientDriver : IAsyncDisposable
                 case ClientEffect.Typing(var typing):
                     _client.Raise(typing);
                     break;
+                case ClientEffect.Grow(var growth):
+                    _client.Raise(growth);
+                    break;
                 case ClientEffect.People(var people):
                     _client.Raise(people);
                     break;

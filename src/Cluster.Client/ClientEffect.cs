@@ -22,6 +22,8 @@ internal abstract record ClientEffect
 
     public sealed record Typing(RoomTyping Who) : ClientEffect;
 
+    public sealed record Grow(MessageGrowth Growth) : ClientEffect;
+
     public sealed record RoomsChanged : ClientEffect;
 
     public sealed record ReadElsewhere(ReadPosition Position) : ClientEffect;

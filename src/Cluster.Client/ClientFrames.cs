@@ -72,6 +72,7 @@ internal static class ClientFrames
         WriteOptional(json, "author"u8, fields.Author);
         WriteNumber(json, "since"u8, MsOf(fields.Since));
         WriteNumber(json, "until"u8, MsOf(fields.Until));
+        if (fields.OnlyMessages) json.WriteBoolean("onlyMessages"u8, true);
         if (fields.Invited) json.WriteBoolean("invited"u8, true);
         if (fields.Plan is not { } plan) return;
         WriteNumber(json, "starts"u8, plan.Starts?.ToUnixTimeMilliseconds());
@@ -162,6 +163,7 @@ internal static class ClientFrames
         CommandKind.React => "react"u8,
         CommandKind.Pin => "pinMessage"u8,
         CommandKind.Unpin => "unpinMessage"u8,
+        CommandKind.StopMessage => "stopMessage"u8,
         CommandKind.Pinned => "pinnedMessages"u8,
         CommandKind.Do => "do"u8,
         CommandKind.Schedule => "schedule"u8,

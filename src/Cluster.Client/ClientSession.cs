@@ -178,6 +178,7 @@ internal sealed class ClientSession
             case "ok": Accepted(effects); break;
             case "err": Refused(effects); break;
             case "items": _rooms.Items(_frame.Room, _frame.TakeItems(), effects); break;
+            case "grow": _rooms.Grow(_frame, effects); break;
             case "skip" or "rewind": Moved(effects); break;
             case "left": _rooms.Ended(_frame.Room, _frame.Code, _frame.Message, effects); break;
             case "event": Entities.Event(_frame, effects); break;

@@ -207,6 +207,11 @@ public sealed partial class ClusterClient
     public Task<long> PinMessageAsync(string room, long seq, CancellationToken cancel = default) =>
         SeqAsync(CommandKind.Pin, room, new() { Seq = From(1, seq) }, cancel);
 
+    /// <summary>Ends an open message with its text so far: the user's own, a reply to theirs, or as a moderator any.</summary>
+    /// <inheritdoc cref="PinMessageAsync" path="/*[not(self::summary)]" />
+    public Task<long> StopMessageAsync(string room, long seq, CancellationToken cancel = default) =>
+        SeqAsync(CommandKind.StopMessage, room, new() { Seq = From(1, seq) }, cancel);
+
     /// <summary>Keeps another user from writing to this one directly and from inviting them, or ends that.</summary>
     /// <returns>The sequence number of the change in their conversation, or 0 if nothing changed.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.UnknownUser"/>.</exception>

@@ -21,6 +21,12 @@ public sealed partial class ClusterClient
     public Task<HistoryPage> HistoryBeforeAsync(string room, long before, int limit, CancellationToken cancel = default) =>
         FindAsync<HistoryPage>(CommandKind.History, Named(room), new() { Before = From(0, before), Limit = Limited(limit) }, cancel);
 
+    /// <summary>Reads up to 100 of the newest messages before an item, without the other items. Servers before 0.3.0 return all items.</summary>
+    /// <inheritdoc cref="HistoryBeforeAsync" path="/*[not(self::summary)]" />
+    public Task<HistoryPage> MessagesBeforeAsync(string room, long before, int limit, CancellationToken cancel = default) =>
+        FindAsync<HistoryPage>(
+            CommandKind.History, Named(room), new() { Before = From(0, before), Limit = Limited(limit), OnlyMessages = true }, cancel);
+
     /// <summary>Searches messages by text and returns the newest first.</summary>
     /// <param name="text">1 to 100 characters, as in <see cref="MessageSearch.Text"/>.</param>
     /// <param name="room">A room of which the user is a member; null searches all their rooms.</param>

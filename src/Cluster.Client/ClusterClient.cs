@@ -59,6 +59,12 @@ public sealed partial class ClusterClient : IAsyncDisposable
     /// </summary>
     public event Action<IReadOnlyList<string>>? ProfilesChanged;
 
+    /// <summary>
+    /// Raised with the text so far of an open message, also after a join or a reconnect. An <see cref="RoomItemKind.Edited"/> item
+    /// ends the message.
+    /// </summary>
+    public event Action<MessageGrowth>? MessageGrew;
+
     /// <summary>Raised when a user is typing in a room that this user has joined.</summary>
     public event Action<RoomTyping>? Typing;
 
@@ -154,6 +160,8 @@ public sealed partial class ClusterClient : IAsyncDisposable
     internal void Raise(RoomSkipped skipped) => ItemsSkipped?.Invoke(skipped);
 
     internal void RaiseProfilesChanged(IReadOnlyList<string> users) => ProfilesChanged?.Invoke(users);
+
+    internal void Raise(MessageGrowth growth) => MessageGrew?.Invoke(growth);
 
     internal void Raise(RoomTyping typing) => Typing?.Invoke(typing);
 

@@ -33,6 +33,7 @@ internal readonly record struct CommandFields
     public DateTimeOffset? Since { get; init; }
     public DateTimeOffset? Until { get; init; }
     public bool Invited { get; init; }
+    public bool OnlyMessages { get; init; }
     public string? Kind { get; init; }
     public string? Entity { get; init; }
     public long? At { get; init; }

@@ -135,6 +135,18 @@ public static class ErrorCodes
     /// <summary>Webinars: only a user who has raised their hand can be brought on stage.</summary>
     public const string NoRaisedHand = "NoRaisedHand";
 
+    /// <summary>The streamed message has ended, or the message was not streamed.</summary>
+    public const string NotOpen = "NotOpen";
+
+    /// <summary>A streamed message cannot be edited before it has ended.</summary>
+    public const string StillOpen = "StillOpen";
+
+    /// <summary>A piece of a streamed message does not follow the last one.</summary>
+    public const string WrongPiece = "WrongPiece";
+
+    /// <summary>The room has 256 open messages.</summary>
+    public const string TooManyOpen = "TooManyOpen";
+
     /// <summary>The sign-in has expired.</summary>
     public const string Expired = "Expired";
 

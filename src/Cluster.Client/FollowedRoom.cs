@@ -10,6 +10,9 @@ internal sealed class FollowedRoom(string name, int heldMax)
 
     public string Name { get; } = name;
 
+    /// <summary>The texts so far of the open messages, by sequence number.</summary>
+    public Dictionary<long, string> Drafts { get; } = [];
+
     /// <summary>The last sequence delivered, or that of the join.</summary>
     public long Cursor { get; private set; }
 

@@ -11,6 +11,7 @@ internal enum CommandKind
     React,
     Pin,
     Unpin,
+    StopMessage,
     Do,
     SetData,
     Block,

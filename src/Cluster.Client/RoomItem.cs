@@ -88,6 +88,9 @@ public readonly record struct RoomItem(
     /// <summary>Messages: the text is not the first one.</summary>
     public bool IsEdited { get; init; }
 
+    /// <summary>Of a streamed message, and of the <see cref="RoomItemKind.Edited"/> item that ends it with its whole text.</summary>
+    public StreamState Stream { get; init; }
+
     /// <summary>Messages: the text is gone.</summary>
     public bool IsDeleted { get; init; }
 

@@ -28,6 +28,7 @@ internal static class RoomItemReader
         var type = "";
         JsonElement? data = null;
         var isSystem = false;
+        var stream = StreamState.None;
         while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
         {
             if (Is(ref json, "seq"u8)) seq = json.GetInt64();
@@ -52,6 +53,7 @@ internal static class RoomItemReader
             else if (Is(ref json, "type"u8)) type = StringPool.Get(ref json);
             else if (Is(ref json, "data"u8)) data = JsonElement.ParseValue(ref json);
             else if (Is(ref json, "system"u8)) isSystem = json.GetBoolean();
+            else if (Is(ref json, "stream"u8)) stream = StreamOf(ref json);
             else json.Skip();
         }
         return new RoomItem(from == 0 ? seq : from, seq, kind, user, text ?? "", TimeOf(at), joined, left, members)
@@ -68,6 +70,7 @@ internal static class RoomItemReader
             Type = type,
             Data = data,
             IsSystem = isSystem,
+            Stream = stream,
         };
     }
 
@@ -108,6 +111,12 @@ internal static class RoomItemReader
         }
         return reactions;
     }
+
+    private static StreamState StreamOf(ref Utf8JsonReader json) =>
+        json.ValueTextEquals("open"u8) ? StreamState.Open
+        : json.ValueTextEquals("complete"u8) ? StreamState.Complete
+        : json.ValueTextEquals("stopped"u8) ? StreamState.Stopped
+        : StreamState.Interrupted;
 
     private static RoomItemKind KindOf(ref Utf8JsonReader json) =>
         json.ValueTextEquals("message"u8) ? RoomItemKind.Message

@@ -56,6 +56,14 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
         FillGap(room);
     }
 
+    public void Grow(ServerFrame frame, List<ClientEffect> effects)
+    {
+        if (!_rooms.ContainsKey(frame.Room) && !commands.IsOpening(frame.Room)) return;
+        var drafts = RoomOf(frame.Room).Drafts;
+        if ((frame.Replaces ? "" : drafts.GetValueOrDefault(frame.Of)) is not { } before) return;
+        effects.Add(new ClientEffect.Grow(new MessageGrowth(frame.Room, frame.Of, drafts[frame.Of] = before + frame.Text)));
+    }
+
     public void Skip(string name, long after, List<ClientEffect> effects)
     {
         if (!_rooms.TryGetValue(name, out var room) || !room.Following || after <= room.Cursor) return;
@@ -112,6 +120,11 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     private static void Deliver(FollowedRoom room, IReadOnlyList<RoomItem> items, List<ClientEffect> effects)
     {
         room.Saw(items);
+        for (var i = 0; room.Drafts.Count > 0 && i < items.Count; i++)
+        {
+            if (items[i].Kind is RoomItemKind.Edited or RoomItemKind.Deleted) room.Drafts.Remove(items[i].Of);
+        }
+
         if (items.Count > 0) effects.Add(new ClientEffect.Deliver(new RoomItems(room.Name, items)));
     }
 

@@ -42,6 +42,12 @@ internal sealed class ServerFrame
     public IReadOnlyList<string> Users { get; private set; } = [];
     public long Head { get; private set; }
 
+    /// <summary>With <c>grow</c>, as the next two.</summary>
+    public long Of { get; private set; }
+
+    public string Text { get; private set; } = "";
+    public bool Replaces { get; private set; }
+
     /// <summary>Null where the frame has none: 0 stands before the first item.</summary>
     public long? After { get; private set; }
 
@@ -149,7 +155,7 @@ internal sealed class ServerFrame
 
     private void Clear()
     {
-        Op = Code = Message = Reason = Room = User = Client = Node = Url = "";
+        Op = Code = Message = Reason = Room = User = Client = Node = Url = Text = "";
         Token = null;
         After = null;
         AtUnixMs = 0;
@@ -166,10 +172,10 @@ internal sealed class ServerFrame
         _isAdmin = false;
         Users = [];
         (_online, _people, _rooms, _found, _state) = (null, null, null, null, null);
-        Id = Seq = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
+        Id = Seq = Of = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
         AfterMs = SpreadMs = -1;
         Starts = null;
-        Retry = Resumed = Stale = false;
+        Retry = Resumed = Stale = Replaces = false;
         Hosts.Clear();
         _items.Clear();
         _statuses.Clear();
@@ -182,6 +188,9 @@ internal sealed class ServerFrame
         else if (Is(ref json, "seq"u8)) Seq = json.GetInt64();
         else if (RoomAddress.TryRead(ref json) is { } room) Room = room;
         else if (Is(ref json, "items"u8)) RoomItemReader.Read(ref json, _items);
+        else if (Is(ref json, "of"u8)) Of = json.GetInt64();
+        else if (Is(ref json, "text"u8)) Text = json.GetString() ?? "";
+        else if (Is(ref json, "replace"u8)) Replaces = json.GetBoolean();
         else if (Is(ref json, "members"u8)) ReadMembers(ref json);
         else if (Is(ref json, "head"u8)) Head = json.GetInt64();
         else if (Is(ref json, "after"u8)) After = json.GetInt64();

@@ -1,8 +1,8 @@
 namespace ActorCluster.Client;
 
 /// <summary>
-/// Enforces <see cref="ClusterClientOptions.SilenceLimit"/> on .NET 8, whose WebSocket cannot wait for a pong. After a third of the
-/// limit without a frame it sends the <c>ping</c> command, and after the whole limit it aborts the connection.
+/// Enforces <see cref="ClusterClientOptions.SilenceLimit"/> on .NET 8 and in browsers, whose WebSocket cannot wait for a pong.
+/// After a third of the limit without a frame it sends the <c>ping</c> command, and after the whole limit it aborts the connection.
 /// </summary>
 internal sealed class SilenceWatch : IDisposable
 {

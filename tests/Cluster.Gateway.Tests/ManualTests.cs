@@ -41,6 +41,11 @@ public sealed class ManualTests
     }
 
     [Fact]
+    public void The_template_references_the_version_that_is_built() => Assert.Equal(
+        Find(File.ReadAllText(Path.Combine(Repository.Root, "Directory.Build.props")), "<Version>(.+)<"),
+        Files("src", "Directory.Build.props").SelectMany(file => Find(Read(file), "<ActorClusterVersion>(.+)<")));
+
+    [Fact]
     public void The_manual_names_every_method_of_IChatRooms()
     {
         var named = s_manual.SelectMany(page => Find(Read(page), @"\w+Async\b"));

@@ -35,7 +35,7 @@ await runCases({
     const ofRooms = read('Cluster.Core/Rooms/RoomRefusal.cs').match(/(?<=^ {4})\w+(?=,$)/gm).filter(code => code !== 'None');
     const files = readdirSync(new URL('../../src/Cluster.Sample/SignIn', import.meta.url));
     const ofAccounts = files.flatMap(file => read(`Cluster.Sample/SignIn/${file}`).match(/(?<=(?:Status\d{3}\w+), ")\w+(?=")/g) ?? []);
-    const forPrograms = ['NotJson', 'ForeignOrigin', 'BodyTooLarge', 'BadCommand'];
+    const forPrograms = ['NotJson', 'ForeignOrigin', 'BodyTooLarge', 'BadCommand', 'NotOpen', 'WrongPiece', 'TooManyOpen'];
     assert.ok(ofRooms.length > 20 && ofAccounts.length > 15);
     for (const language of LANGUAGES) {
       const catalog = { ...Object.fromEntries(errorsIn(language)), ...catalogOf(PAGES.sample, language) };

@@ -135,4 +135,11 @@ const rest = await ok(ann.GET('/{kind}/{name}/files/{file}', {
   parseAs: 'text',
 }));
 assert.equal(rest, 'plan');
+const notes = { path: /** @type {const} */ ({ kind: 'direct', name: 'zoe' }) };
+const open = { path: { ...notes.path, seq: (await ok(ann.POST('/{kind}/{name}/messages', { params: notes, body: { text: '', streamed: true } }))).seq } };
+await ok(ann.POST('/{kind}/{name}/messages/{seq}/pieces', { params: open, body: { piece: 1, text: 'So far' } }));
+await ok(ann.POST('/{kind}/{name}/messages/{seq}/stop', { params: open, body: {} }));
+const { items: streamed } = await ok(ann.GET('/{kind}/{name}/messages', { params: { ...notes, query: { onlyMessages: true } } }));
+assert.deepEqual(streamed.map(item => [item.text, item.stream]), [['So far', 'stopped']]);
+
 assert.deepEqual([...unused], []);

@@ -1,12 +1,14 @@
 #!/usr/bin/env bash
 # Follows the README in a fresh copy of this working tree: runs each dotnet command of its sh blocks in order, with free ports
 # in place of the printed ones, and then calls the servers that they started. Exits with 1 and the logs if anything fails.
+#   clone.sh FOLDER: a folder with the machine's packages but ours. Templates and our packages are installed apart from the user's.
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd) || exit 2
 work=$(mktemp -d) || exit 2
 servers=() urls=()
 trap 'kill "${servers[@]}" 2>/dev/null; wait; rm -rf "$work"' EXIT
 unset CI
+installed=$1
 export RunAnalyzers=false # tests/lint.sh runs them on the same files.
 
 fail() {
@@ -22,7 +24,7 @@ answers() { # expected part, arguments of curl; asks again for 30 s
     sleep 0.2
   done
 }
-serve() { # command, log
+serve() { # command, log; the answer of a ready server, and the end of its path
   local any=http://127.0.0.1:0 url="" until=$((SECONDS + 600))
   URLS=$any bash -c "exec $(sed -E "s#http://localhost:[0-9]+#$any#" <<<"$1")" >"$2" 2>&1 &
   servers+=($!)
@@ -31,7 +33,7 @@ serve() { # command, log
     sleep 0.2
     url=$(grep -aom1 'http://127.0.0.1:[1-9][0-9]*' "$2" | head -n 1)
   done
-  answers '"ready"' "$url/health/ready"
+  answers "${3-\"ready\"}" "$url/health${4-/ready}"
   urls+=("$url")
 }
 
@@ -43,10 +45,11 @@ mkdir -p "$clone" && git -C "$root" ls-files -z --cached --others --exclude-stan
 mapfile -t commands < <(blocks sh | grep '^dotnet ')
 for i in "${!commands[@]}"; do
   command=${commands[i]}
-  if [[ $command == 'dotnet run '*MyChat* ]]; then
-    blocks csharp 1 >../MyChat/Program.cs && mkdir ../MyChat/wwwroot && blocks html 1 >../MyChat/wwwroot/index.html || fail "there is no ../MyChat."
-  fi
   case $command in
+    'dotnet new '*) bash -c "$command --debug:custom-hive '$work/hive'" >"$work/log.$i" 2>&1 || fail "failed: $command" ;;
+    'dotnet run '*MyChat*)
+      RestorePackagesPath=$work/cache RestoreFallbackFolders=$installed serve "$command -- --urls http://localhost:5080" "$work/log.$i" Healthy ""
+      ;;
     'dotnet run '*) serve "$command" "$work/log.$i" ;;
     *) bash -c "$command" >"$work/log.$i" 2>&1 || fail "failed: $command" ;;
   esac
@@ -58,9 +61,7 @@ answers '<html' "$sample/?user=ann"
 answers '"node2"' "$sample/cluster/status?user=operator"
 answers '"node1"' "$second/cluster/status?user=operator"
 
-answers '<actor-cluster-room' "$own/?user=ann"
+answers 'Register as a new user' -L "$own/"
 answers customElements "$own/_content/ActorCluster.Gateway/actor-cluster-room.js"
-token=$(curl -s "$own/token?user=ann" | sed 's/.*"accessToken":"\([^"]*\)".*/\1/')
-answers '"seq":1' -X PUT -H "Authorization: Bearer $token" "$own/api/chat/rooms/lobby/members/me"
 
 for server in "${servers[@]}"; do kill "$server" && wait "$server" || fail "a server did not shut down gracefully."; done

@@ -2,6 +2,8 @@
 //   node pages.mjs readme <first node's URL> <its process id>
 //   node pages.mjs shop <URL>
 //   node pages.mjs auction <URL>
+//   node pages.mjs template <URL> [<a replica's process id>]
+//   node pages.mjs blazor <first node's URL> <its process id>
 //   node pages.mjs online <first node's URL> <second node's process id> <its URL>
 
 import assert from 'node:assert/strict';
@@ -11,12 +13,27 @@ import { chromium } from 'playwright-core';
 const [, , scenario, url, node, secondUrl] = process.argv;
 const browser = await chromium.launch({ executablePath: execSync('command -v chromium').toString().trim() });
 
-async function open(query) {
+async function open(query, signIn = () => {}) {
   const page = await browser.newPage();
   page.on('pageerror', error => assert.fail(error));
   await page.goto(`${url}/${query}`);
-  await page.waitForFunction(() => document.querySelector('actor-cluster-room').client?.node);
+  await signIn(page);
+  await page.waitForFunction(() => document.querySelector('actor-cluster-room')?.client?.node);
   return page;
+}
+
+const register = name => open('', async page => {
+  await page.getByRole('link', { name: 'Register as a new user' }).click();
+  await page.getByLabel('Email').fill(`${name}@example.org`);
+  for (const label of ['Password', 'Confirm Password']) await page.getByLabel(label, { exact: true }).fill('Only-4-this-test');
+  await page.getByRole('button', { name: 'Register' }).click();
+});
+
+/** Returns a function that sends a request for the lobby as that user. */
+async function apiOf(user) {
+  const { accessToken } = await (await fetch(`${url}/token?user=${user}`)).json();
+  const headers = { Authorization: `Bearer ${accessToken}`, 'Content-Type': 'application/json' };
+  return (method, path, body = {}) => fetch(`${url}/api/chat/rooms/lobby/${path}`, { method, headers, body: JSON.stringify(body) });
 }
 
 async function say(page, text) {
@@ -32,13 +49,57 @@ const scenarios = {
     const [ann, bob] = [await open('?user=ann'), await open('?user=bob')];
     await say(ann, '<img src=x> hello');
     await sees(bob, '<img src=x> hello');
+    const bot = await apiOf('bot');
+    await bot('PUT', 'members/me');
+    const reply = Number(await ann.locator('[part~=message]').getAttribute('data-seq'));
+    const { seq } = await (await bot('POST', 'messages', { streamed: true, reply })).json();
+    for (const [index, text] of ['<b>So', ' far</b>'].entries()) await bot('POST', `messages/${seq}/pieces`, { piece: index + 1, text });
+    await sees(ann, '<b>So far</b> (writing…)');
+    await sees(await open('?user=eve'), '<b>So far</b> (writing…)');
+    if (process.env.SCREENSHOT) await ann.screenshot({ path: process.env.SCREENSHOT });
 
     process.kill(Number(node), 'SIGKILL');
     await say(bob, 'still there?');
 
     await sees(ann, 'still there?');
+    assert.equal(await bob.locator('[part~=stop]').count(), 0);
+    await ann.locator('[part~=stop]').dispatchEvent('pointerdown', { button: 0 });
+    await sees(bob, '<b>So far</b> (stopped)');
     assert.equal(await client(ann, own => own.node), 'two');
-    assert.equal(await ann.locator('[part~=message]').count(), 2);
+    assert.equal(await ann.locator('[part~=message]').count(), 3);
+  },
+
+  async template() {
+    const pages = [await register('ann'), await register('bob')];
+    const nodes = () => Promise.all(pages.map(page => client(page, own => own.node)));
+    while (node && new Set(await nodes()).size < 2) pages.push(await register(`user${pages.length}`));
+    await say(pages[0], 'hello');
+    await sees(pages[1], 'ann@example.org', 'author');
+
+    for (let number = 0; number < 10; number++) {
+      if (node && number === 3) process.kill(Number(node), 'SIGTERM');
+      await say(pages[number % pages.length], `number ${number}`);
+    }
+
+    for (const page of pages) {
+      await page.waitForFunction(() => document.querySelector('actor-cluster-room').shadowRoot.querySelectorAll('[part~=message]').length === 11);
+    }
+    if (process.env.SCREENSHOT) await pages[0].screenshot({ path: process.env.SCREENSHOT });
+  },
+
+  async blazor() {
+    const page = await browser.newPage();
+    await page.goto(`${url}/?user=ann`);
+    await page.getByText('Connected to one').waitFor({ timeout: 60000 });
+    await page.getByLabel('Message').fill('@parrot <i>one two three four five six seven eight nine ten');
+    await page.getByLabel('Message').press('Enter');
+    await page.getByText(/^parrot: ann: @parrot <i>one .*…/).waitFor();
+
+    process.kill(Number(node), 'SIGKILL');
+
+    await page.getByText('Connected to two').waitFor();
+    await page.getByText('nine ten Squawk!').waitFor();
+    assert.equal(await page.getByRole('listitem').count(), 2);
   },
 
   async shop() {

@@ -1,15 +1,17 @@
 #!/usr/bin/env bash
-# Runs the README's server as its reader would: once from the packages built here, once from the projects of this clone, outside of it.
-# Then, from the packages: the manual's examples, a program with the runtime alone, and the folders of examples/.
+# Runs the server of docs/getting-started.md as its reader would: from the packages built here, and from the projects of this clone.
+# Then, from the packages: the template, the manual's examples, a program with the runtime alone, and the folders of examples/.
 # ./run.sh --without-browser: leaves out the chats in Chromium. tests/browser/run.sh installs the tools from npm.
+# ./run.sh --long [CHECK...]: instead, the checks that take minutes: the README in a fresh clone, Aspire, and Blazor WebAssembly.
 # Needs a Release build of the solution. Ends with "N passed, N failed".
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd) || exit 2
-here=$root/tests/packages
+here=$root/tests/packages manual=$root/docs/getting-started.md
 work=$(mktemp -d) || exit 2
 stop_jobs() { kill $(jobs -p) 2>/dev/null; wait; }
 trap 'stop_jobs; rm -rf "$work"' EXIT
 browser=$([ "${1:-}" = --without-browser ] || echo yes)
+is_long=$([ "${1:-}" != --long ] || echo yes) only=${*:2}
 unset CI # The reader's project has no lock file.
 cd "$work" && mkdir readers installed || exit 2
 
@@ -31,11 +33,11 @@ ours() { printf "<PackageReference Include=\"ActorCluster.%s\" Version=\"$versio
 usings() { printf '<Using Include="%s" />' "$@"; }
 block() { awk -v start="\`\`\`$1" '$0 == start {on=1; next} on && /^```/{exit} on' "$2"; }
 readme() { # folder, reference
-  project "$@" && mkdir "$1/wwwroot" && block csharp "$root/README.md" >"$1/Program.cs" && block html "$root/README.md" >"$1/wwwroot/index.html"
+  project "$@" && mkdir "$1/wwwroot" && block csharp "$manual" >"$1/Program.cs" && block html "$manual" >"$1/wwwroot/index.html"
 }
 build() { dotnet build "$@" -c Release -v quiet --nologo; }
 
-solution packed "$root"/src/Cluster.{Runtime,Core,Gateway,SignalR,Client,Testing,Files.S3,Cli}/*.csproj
+solution packed "$root"/src/Cluster.{Runtime,Core,Gateway,SignalR,Client,Testing,Files.S3,AI,Templates,Cli}/*.csproj
 dotnet pack packed.slnx -c Release --no-build -o feed -v quiet --nologo >pack 2>&1 ||
   { cat pack >&2; echo "packages: the projects do not pack." >&2; exit 1; }
 version=$(basename feed/ActorCluster.Gateway.*.nupkg .nupkg | sed 's/ActorCluster.Gateway.//')
@@ -58,24 +60,26 @@ readme readers/FromPackages "$(ours Gateway)"
 sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
 project readers/Runtime "$(ours Runtime)"
 cp "$here/RuntimeOnly.cs" readers/Runtime
-project readers/Manual "$(ours Gateway SignalR Files.S3)
+project readers/Manual "$(ours Gateway SignalR Files.S3 AI)
+  <PackageReference Include=\"Microsoft.Extensions.AI.OpenAI\" Version=\"10.11.1\" />
   <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
   $(printf '<PackageReference Include="Microsoft.%s" Version="10.0.15" />' AspNetCore.{Mvc.Testing,OpenApi})
   <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
-  $(usings ActorCluster.{ChatRooms,Conferences,Controller,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Presence,SignalR,Users} \
+  $(usings ActorCluster.{AI,ChatRooms,Conferences,Controller,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Presence,SignalR,Users} \
     Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \
     Microsoft.{AspNetCore.Mvc.Testing,AspNetCore.SignalR,EntityFrameworkCore} System.Security.Claims System.Text.Json{,.Serialization})
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/build/package/README.md" >readers/Manual/Program.cs
 awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
-  "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities,files}.md
+  "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities,files}.md \
+  "$root"/docs/{streaming,assistants,aspire}.md
 for example in auction existing-cluster moderation shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
 done
 
 # A project that does not build fails its own check, which finds no assembly.
 solution readers readers/*/*.csproj readers/auction/*/*.csproj FromProjects/*.csproj
-build readers.slnx -p:ShouldUnsetParentConfigurationAndPlatform=false -clp:ErrorsOnly >build 2>&1 || cat build >&2
+[ -n "$is_long" ] || build readers.slnx -p:ShouldUnsetParentConfigurationAndPlatform=false -clp:ErrorsOnly >build 2>&1 || cat build >&2
 out=bin/Release/net10.0
 # The programs below run for seconds, so profiling themselves and spinning would only take the cores from each other.
 export DOTNET_TieredPGO=0 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
@@ -124,11 +128,47 @@ from_projects() {
     answers '"seq":1' -X PUT -H "Authorization: Bearer $token" "$one/api/chat/rooms/lobby/members/me" && stop $first
 }
 
-from_clone() { "$here/clone.sh"; }
+# A project of the template has a Directory.Build.props of its own, so the environment says where packages are kept.
+use_own_cache() { export RestorePackagesPath=$work/cache RestoreFallbackFolders=$work/installed NuGetAudit=false; }
+from_template() { # options
+  use_own_cache
+  dotnet new install "$work"/feed/ActorCluster.Templates.*.nupkg --debug:custom-hive hive &&
+    dotnet new actorcluster -o My.Chat --feed "$work/feed" "$@" --debug:custom-hive hive && reserve_ports
+}
+await_start() { for _ in {1..10}; do answers "$@" && return; done; return 1; }
+
+template() {
+  from_template && [ ! -e My.Chat/AppHost ] && dotnet build My.Chat -warnaserror -v quiet --nologo || return
+  dotnet run --no-build --project My.Chat/Server -- --urls "$one" >log.server 2>&1 &
+  server=$!
+  answers Healthy "$one/health" && in_browser template "$one" && stop $server || return
+  said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +1, ]] || { echo "$said"; return 1; }
+}
+
+aspire() {
+  from_template --aspire || return
+  sed -i "s#http://localhost:5080#$one#; s#http://localhost:15080#$two#; s#localhost:19080#127.0.0.1:$seed#; s#localhost:20080#127.0.0.1:$link#" \
+    My.Chat/*/Properties/launchSettings.json
+  ASPIRE_VERSION_CHECK_DISABLED=true ASPIRE_DASHBOARD_TELEMETRY_OPTOUT=true dotnet run --project My.Chat/AppHost >log.host 2>&1 &
+  host=$!
+  await_start Healthy "$one/health" || return
+  replicas=($(pgrep -f "^$PWD/My.Chat/Server/bin/.*/Server( |$)"))
+  [ ${#replicas[@]} = 2 ] || { echo "${#replicas[@]} replicas run."; return 1; }
+  in_browser template "$one" "${replicas[0]}" && ! kill -0 "${replicas[0]}" && stop $host
+}
+
+blazor() {
+  tar -C "$root/examples/blazor" --exclude bin --exclude obj --exclude data -c . | tar -x && build Site && cd Site && reserve_ports || return
+  serve Site one "$one" --Cluster:Node:Name one && first=$! && answers '"ready"' "$one/health/ready" || return
+  serve Site two "$two" --Cluster:Node:Name two && second=$! && answers '"ready"' "$two/health/ready" || return
+  in_browser blazor "$one" $first && stop $second
+}
+
+from_clone() { "$here/clone.sh" "$work/installed"; }
 
 short_readme() {
-  csharp=$(block csharp "$root/README.md" | wc -l) html=$(block html "$root/README.md" | wc -l)
-  echo "The README's chat: $csharp lines of C#, $html of HTML."
+  csharp=$(block csharp "$manual" | wc -l) html=$(block html "$manual" | wc -l)
+  echo "The manual's first chat: $csharp lines of C#, $html of HTML."
   [ "$csharp" -le 25 ] && [ "$html" -le 5 ]
 }
 
@@ -214,6 +254,7 @@ package_pages() {
 # Runs a check in a subshell that ends its own processes, with at most one other beside it.
 checks=0 running=0
 check() { # function, folder, what failed
+  [ -z "$only" ] || [[ " $only " == *" $1 "* ]] || return 0
   checks=$((checks + 1))
   if [ $running -lt 2 ]; then running=$((running + 1)); else wait -n; fi
   (
@@ -223,9 +264,26 @@ check() { # function, folder, what failed
   ) &
 }
 finish_checks() { wait; running=0; }
+report() {
+  passed=$(ls | grep -c '^passed\.')
+  echo "$passed passed, $((checks - passed)) failed"
+  [ "$passed" = "$checks" ]
+  exit
+}
 
-mkdir readers/net8
-check from_packages readers/FromPackages "the README's server failed from the packages."
+mkdir readers/{net8,blazor} template aspire
+if [ -n "$is_long" ]; then
+  check aspire aspire "the template's app host failed."
+  finish_checks
+  check blazor readers/blazor "examples/blazor failed."
+  finish_checks
+  check from_clone . "the README's commands failed in a fresh clone."
+  finish_checks
+  report
+fi
+
+check template template "the template's server or its test failed."
+check from_packages readers/FromPackages "the manual's first server failed from the packages."
 check existing_cluster readers/existing-cluster "examples/existing-cluster failed."
 check signalr readers/signalr "examples/signalr failed, or its package depends on more than Akka.Cluster and Akka.Hosting."
 check auction readers/auction/Site "examples/auction or its tests failed."
@@ -233,11 +291,10 @@ check shop readers/shop "examples/shop failed."
 check on_net8 readers/net8 "on .NET 8, a package neither works nor says that it needs .NET 10."
 check moderation readers/moderation "examples/moderation failed."
 check runtime_alone readers/Runtime "a singleton actor does not run with ActorCluster.Runtime alone, or that package brings too much."
-check from_projects FromProjects "the README's server failed from the projects."
+check from_projects FromProjects "the manual's first server failed from the projects."
 check manual readers/Manual "an example of the manual does not compile."
-check short_readme . "the README's chat is longer than 25 lines of C# and 5 of HTML."
+check short_readme . "the manual's first chat is longer than 25 lines of C# and 5 of HTML."
 finish_checks
-check from_clone . "the README's commands failed in a fresh clone."
 check tool . "the installed tool failed."
 check without_lightningdb . "ours demand a version of LightningDB."
 check bounded_akka . "ours accept Akka.NET 1.6."
@@ -246,6 +303,4 @@ check package_pages . "a package lacks tags, a description or a readme, or its r
 finish_checks
 
 cat said.short_readme
-passed=$(ls | grep -c '^passed\.')
-echo "$passed passed, $((checks - passed)) failed"
-[ "$passed" = "$checks" ]
+report

@@ -45,6 +45,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private bool _isOwned;
     private bool _isClosed;
 
+    public OpenMessages Open { get; } = new();
+
     int IRoomRules.Members => _members.Count;
 
     private Succession Succession => field ??= new(_members);
@@ -57,6 +59,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     bool IRoomRules.MayType(string user) => JoinedSeq(user) > 0 && !IsBlocked(user);
 
+    public bool MaySpeak(string user) => JoinedSeq(user) > 0 && !IsBlocked(user) && !_isClosed;
+
     IRoomState? IRoomRules.StateFor(string user) => _pinned.Seqs.IsEmpty ? null : _pinned;
 
     RoomDecision IRoomRules.Decide(RoomCommand command, long nowUnixMs) => Decide(command);
@@ -68,6 +72,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         SayCommand { Text.Length: > TextCharactersMax } or EditCommand { Text.Length: > TextCharactersMax } => RoomRefusal.TextTooLong,
         BlockCommand block => Block(block),
         EraseCommand erase => RoomDecision.Of([.. _kind == RoomKind.Direct ? ErasePartner(erase) : EraseMember(erase)]),
+        EndStreamCommand { How: StreamState.Stopped } stop => Stop(stop),
+        EndStreamCommand { How: StreamState.Interrupted } end => Open.End(end),
         _ when _blockers.Count > 0 && IsBlocked(command) => RoomRefusal.Blocked,
         CreateCommand or JoinCommand when _createdBy is null => Make(command),
         SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User) => Say(first, new CreatedEvent(first.User)),
@@ -80,6 +86,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         PinCommand { IsAdmin: true } pin when _createdBy is not null && JoinedSeq(pin.User) == 0 =>
             _isClosed ? RoomRefusal.Closed : Change(pin, new RoomMember(pin.User, 0, RoomRole.Owner)),
         SayCommand { IsSystem: true } say when _createdBy is not null => _isClosed ? RoomRefusal.Closed : say.ToEvent(),
+        EditCommand { User: "" } edit when _createdBy is not null => _isClosed ? RoomRefusal.Closed : Change(edit, new RoomMember("", 0)),
         SetDataCommand set when _createdBy is not null && MaySetData(set) => new DataSetEvent(set.User, set.Type, set.Data),
         SayCommand say when _erased?.IsAbsent(say.User) == true => Say(say, new JoinedEvent(say.User)),
         _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,
@@ -88,12 +95,15 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         _ when _isClosed => RoomRefusal.Closed,
         SetDataCommand => RoomRefusal.NotAllowed,
         SayCommand say => Say(say),
+        AppendCommand append => Open.WhyNotAppend(append.User, append.Of),
+        EndStreamCommand end => Open.End(end),
         ChangeCommand change => Change(change, _members[change.User]),
         _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
     };
 
     public IReadOnlyList<MemberChange> Apply(RoomEvent happened, long seq)
     {
+        Open.Apply(happened, seq);
         switch (happened)
         {
             case CreatedEvent created:
@@ -132,6 +142,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             InvitedBy = [.. _invited.OrderBy(invited => invited.Key, StringComparer.Ordinal).Select(invited => invited.Value)],
             Blockers = [.. _blockers.Order(StringComparer.Ordinal)],
             FirstReadable = _erased?.Save() ?? [],
+            OpenMessages = Open.Save(),
         }),
     };
 
@@ -145,11 +156,23 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         _blockers.UnionWith(snapshot.Charter.Blockers);
         foreach (var (index, user) in snapshot.Charter.Invited.Index()) _invited[user] = snapshot.Charter.InvitedBy.ElementAtOrDefault(index) ?? "";
         Succession.Restore(snapshot.Charter);
+        Open.Restore(snapshot.Charter.OpenMessages);
         if (snapshot.Charter.FirstReadable.Count > 0) (_erased = new(_members)).Restore(snapshot.Charter);
     }
 
-    private static RoomDecision Say(SayCommand say, RoomEvent? first = null) =>
-        say.Found.Count < say.Files.Count ? RoomRefusal.NoSuchFile : new RoomDecision(say.ToEvent()) { First = first };
+    private RoomDecision Say(SayCommand say, RoomEvent? first = null) =>
+        say.Found.Count < say.Files.Count ? RoomRefusal.NoSuchFile
+        : say.IsStreamed && Open.Authors.Count >= OpenMessages.Max ? RoomRefusal.TooManyOpen
+        : new RoomDecision(say.ToEvent()) { First = first };
+
+    private RoomDecision Stop(EndStreamCommand stop)
+    {
+        var own = stop.IsAdmin ? new RoomMember(stop.User, 0, RoomRole.Owner) : _members.GetValueOrDefault(stop.User);
+        if (own is null || _createdBy is null) return RoomRefusal.NotInRoom;
+        if (stop.Original is not { IsDeleted: false } message || stop.Of < ReadsFrom(own.User)) return RoomRefusal.NoSuchMessage;
+        var may = own.User == message.User || own.User == stop.Asker || own.Role >= RoomRole.Moderator || _kind == RoomKind.Direct;
+        return may ? Open.End(stop) : RoomRefusal.NotAllowed;
+    }
 
     private RoomDecision Block(BlockCommand block) =>
         RoomKey.PeopleOf(key) is not [_, _] both || !both.Contains(block.User) ? RoomRefusal.NotAllowed
@@ -263,6 +286,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         ChangedEvent changed;
         switch (change)
         {
+            case EditCommand when isOwn && message.Stream == StreamState.Open:
+                return RoomRefusal.StillOpen;
             case EditCommand edit when isOwn:
                 var data = edit.Data.Length > 0 ? edit.Data : message.Data;
                 changed = new EditedEvent(own.User, edit.Of, edit.Text) { Data = data };

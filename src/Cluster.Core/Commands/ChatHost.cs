@@ -118,6 +118,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public void Type(string room, string user) => Tell(new RoomTyping(room, user));
 
+    public void AskForDraft(string room, long of) => Tell(new DraftWanted(room, of));
+
     public Task<bool> MarkReadAsync(ReadMark mark) => _marks.WriteAsync(mark);
 
     /// <inheritdoc cref="ReadMarkWriter.FlushAsync" />

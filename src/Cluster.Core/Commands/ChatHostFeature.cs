@@ -49,6 +49,11 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
         return Task.CompletedTask;
     }
 
+    public override void Serve(NodeContext context, MembershipAgent membership)
+    {
+        if (chat.Plan is not null) context.WhileServing.Start(stop => DraftSweep.RunAsync(Host.Owners.Journal, Host, node.Clock, stop), context.Log);
+    }
+
     public override async Task StopServingAsync()
     {
         await Task.WhenAll(_transports.Select(front => front.StopAsync(node.End?.Reason ?? "this node stops"))).ConfigureAwait(false);

@@ -225,6 +225,33 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     public Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default) =>
         Calls.SendAsync(ChatNames.User(user), new BlockedUsersRequest(), cancel);
 
+    public Task<StreamResult> StreamAsync(
+        string room, string user, IAsyncEnumerable<string> pieces, StreamOptions? options = null, CancellationToken cancel = default) =>
+        new MessageWriter(Calls, filters, Calls.KeyOf(room), ChatNames.User(user), options ?? new()).WriteAsync(pieces, cancel);
+
+    public Task<RoomReply> StopMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
+        CommandAsync(room, new EndStreamCommand(ChatNames.User(user), seq, StreamState.Stopped), cancel);
+
+    public IAsyncEnumerable<RoomEntry> WatchMessageAsync(string room, long seq, CancellationToken cancel = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(seq);
+        return _reads.WatchAsync(Calls.KeyOf(room), seq, cancel);
+    }
+
+    public async Task<IReadOnlyList<RoomEntry>> MessagesAsync(
+        string room, long before = long.MaxValue, int limit = 100, string? reader = null, CancellationToken cancel = default)
+    {
+        var request = new HistoryRequest(Calls.KeyOf(room), before, IsBackwards: true, limit) { OnlyMessages = true };
+        var page = reader is null
+            ? await Calls.SendAsync("", request, cancel).ConfigureAwait(false)
+            : await Calls.ReadAsUserAsync(ChatNames.User(reader), request, cancel).ConfigureAwait(false);
+        return [.. (page?.Items ?? []).Select(RoomEntry.From)];
+    }
+
+    public Task<RoomReply> EditSystemMessageAsync(
+        string room, long seq, string text, JsonElement? data = null, CancellationToken cancel = default) =>
+        CommandAsync(room, new EditCommand("", seq, text) { Data = CustomData.TextOf(data) }, cancel);
+
     public void Dispose() => _reads.Dispose();
 
     private static async Task<IReadOnlyList<RoomInfo>> RoomsAsync(Task<DirectoryPage> page) => (await page.ConfigureAwait(false)).Rooms;

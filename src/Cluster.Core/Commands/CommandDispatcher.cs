@@ -88,6 +88,7 @@ internal sealed class CommandDispatcher(IChatHost host)
         Authorizer = caller.IsTrusted ? null : Authorizer,
         ListsRooms = ListsRooms,
         GuestLinks = GuestLinks,
+        Filters = Filters,
     };
 
     private ValueTask<Result<T>> Handle<T>(Caller caller, Request<T> request)

@@ -4,8 +4,9 @@ namespace ActorCluster.ChatRooms;
 
 /// <summary>The base class of decorators. It forwards every member to another <see cref="IChatRooms"/>, also those of later versions.</summary>
 /// <remarks>
-/// Each member forwards only to its namesake: to see all messages, override <see cref="SayAsync"/>, <see cref="SendAsync"/> and
-/// <see cref="PostSystemMessageAsync"/>. Commands of the gateway's clients do not pass through <see cref="IChatRooms"/>.
+/// Each member forwards only to its namesake: to see all messages, override <see cref="SayAsync"/>, <see cref="SendAsync"/>,
+/// <see cref="StreamAsync"/> and <see cref="PostSystemMessageAsync"/>.
+/// Commands of the gateway's clients do not pass through <see cref="IChatRooms"/>.
 /// </remarks>
 public abstract class DelegatingChatRooms : IChatRooms
 {
@@ -192,4 +193,27 @@ public abstract class DelegatingChatRooms : IChatRooms
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default) =>
         Inner.BlockedAsync(user, cancel);
+
+    /// <inheritdoc />
+    public virtual Task<StreamResult> StreamAsync(
+        string room, string user, IAsyncEnumerable<string> pieces, StreamOptions? options = null, CancellationToken cancel = default) =>
+        Inner.StreamAsync(room, user, pieces, options, cancel);
+
+    /// <inheritdoc />
+    public virtual Task<RoomReply> StopMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
+        Inner.StopMessageAsync(room, user, seq, cancel);
+
+    /// <inheritdoc />
+    public virtual IAsyncEnumerable<RoomEntry> WatchMessageAsync(string room, long seq, CancellationToken cancel = default) =>
+        Inner.WatchMessageAsync(room, seq, cancel);
+
+    /// <inheritdoc />
+    public virtual Task<IReadOnlyList<RoomEntry>> MessagesAsync(
+        string room, long before = long.MaxValue, int limit = 100, string? reader = null, CancellationToken cancel = default) =>
+        Inner.MessagesAsync(room, before, limit, reader, cancel);
+
+    /// <inheritdoc />
+    public virtual Task<RoomReply> EditSystemMessageAsync(
+        string room, long seq, string text, JsonElement? data = null, CancellationToken cancel = default) =>
+        Inner.EditSystemMessageAsync(room, seq, text, data, cancel);
 }

@@ -298,6 +298,46 @@ public interface IChatRooms
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default) => throw Unsupported();
 
+    /// <summary>Sends a message that readers see grow, and returns when it has ended (docs/streaming.md).</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="user">The author, who must be a member.</param>
+    /// <param name="pieces">
+    /// Up to 32,000 characters in all, split anywhere. Its token is cancelled when no more is taken. If it throws, the message is
+    /// interrupted and this method throws the same.
+    /// </param>
+    /// <param name="options">Null for none.</param>
+    /// <param name="cancel">Interrupts the message; see <see cref="StreamOptions.Attempt"/>.</param>
+    /// <exception cref="TimeoutException">No piece came for five minutes. The message is interrupted.</exception>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<StreamResult> StreamAsync(
+        string room, string user, IAsyncEnumerable<string> pieces, StreamOptions? options = null, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>Ends an open message with its text so far. Its author, the author of the message that it replies to, and moderators may.</summary>
+    /// <returns>The sequence number of the change, or 0 if the message was not open.</returns>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<RoomReply> StopMessageAsync(string room, string user, long seq, CancellationToken cancel = default) => throw Unsupported();
+
+    /// <summary>Returns a message with its text so far, again whenever that grows, and last as it has ended.</summary>
+    /// <returns>One entry for a message that is not open, and none if there is no such message.</returns>
+    IAsyncEnumerable<RoomEntry> WatchMessageAsync(string room, long seq, CancellationToken cancel = default) => throw Unsupported();
+
+    /// <summary>Returns the newest messages before an event, the oldest first, without the room's other events.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="before">A sequence number.</param>
+    /// <param name="limit">1 to 1,000.</param>
+    /// <param name="reader">Returns only what this user may read, and nothing if they are no member. Null returns all.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<IReadOnlyList<RoomEntry>> MessagesAsync(
+        string room, long before = long.MaxValue, int limit = 100, string? reader = null, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>Replaces the text of a system message, and its data if that is given.</summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<RoomReply> EditSystemMessageAsync(
+        string room, long seq, string text, JsonElement? data = null, CancellationToken cancel = default) => throw Unsupported();
+
     /// <summary>The default body of members that were added after 0.2.0, so that earlier implementations still compile and load.</summary>
     private NotSupportedException Unsupported([CallerMemberName] string member = "") => new(
         $"{GetType().Name} does not implement {nameof(IChatRooms)}.{member}. Implement it, or derive a decorator from DelegatingChatRooms.");

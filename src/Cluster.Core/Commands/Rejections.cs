@@ -44,7 +44,7 @@ internal static class Rejections
         RoomRefusal.RoomExists => $"Room {room} exists; join it.",
         RoomRefusal.TextTooLong =>
             $"A message has at most {ChatRoom.TextCharactersMax} characters, a title {ChatRoom.TitleCharactersMax}, " +
-            $"a topic {ChatRoom.TopicCharactersMax}; split or shorten it.",
+            $"a topic {ChatRoom.TopicCharactersMax}, a streamed message {Draft.CharactersMax}; split or shorten it.",
         RoomRefusal.RoomFull when ConferenceKey.Is(room) => $"{RoomKey.Describe(room, asBeginning: true)} is full.",
         RoomRefusal.RoomFull => $"Room {room} has {ChatRoom.MembersMax} members, the most a room may have.",
         RoomRefusal.Waiting => "You wait until a host lets you in, or until it opens; join again to see.",
@@ -66,6 +66,10 @@ internal static class Rejections
         RoomRefusal.LinkRevoked => "This guest link was revoked. Ask a host for a new one.",
         RoomRefusal.NotOnStage => Webinar.AudienceCannotSend,
         RoomRefusal.NoRaisedHand => "Only a user who has raised their hand can be brought on stage.",
+        RoomRefusal.NotOpen => "The message is not open: it has ended, or was not streamed.",
+        RoomRefusal.StillOpen => "The message is still being written. Edit it once it has ended.",
+        RoomRefusal.WrongPiece => "The piece does not follow the last one. Number the pieces 1, 2, 3, and wait for each answer.",
+        RoomRefusal.TooManyOpen => $"{OpenMessages.Max} messages are being written in this room. Try again when one has ended.",
         _ => refusal.ToString(),
     };
 }

@@ -44,6 +44,9 @@ internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IM
     /// <inheritdoc cref="CommandDispatcher.GuestLinks" />
     public GuestLinks? GuestLinks { get; init; }
 
+    /// <inheritdoc cref="CommandDispatcher.Filters" />
+    public MessageFilters? Filters { get; init; }
+
     /// <summary>For a handler that spans rooms: those of them in which the policy allows the caller these effects.</summary>
     /// <exception cref="HostException">The policy has failed.</exception>
     public async Task<IReadOnlySet<string>> AllowedAsync(RoomEffects effects, IEnumerable<string> rooms) =>

@@ -17,7 +17,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     public const string NotSupported = "NotSupported";
 
     /// <summary>A longer text might not fit into a frame between nodes, and no room takes it.</summary>
-    private const int CharactersSentMax = 32_000;
+    private const int CharactersSentMax = Draft.CharactersMax;
 
     /// <inheritdoc cref="JoinCommand.Device" />
     public ulong Device { get; init; }
@@ -37,6 +37,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
             Act: ConferenceAct.Mute or ConferenceAct.Remove or ConferenceAct.Unstage or ConferenceAct.Lock or ConferenceAct.End,
         } => RateCost.None,
         JoinCommand => RateCost.IfStored,
+        EndStreamCommand => RateCost.Change,
         _ => Effects.HasFlag(RoomEffects.Speak) ? RateCost.Message : RateCost.Change,
     };
 

@@ -28,6 +28,11 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) =>
         ReadAsync(() => journal.ReadAsync(room, after, limit));
 
+    public Task<IReadOnlyList<RoomItem>?> MessagesAsync(string room, long after, long last, int limit, bool newest) =>
+        ReadAsync(() => journal.MessagesAsync(room, after, last, limit, newest));
+
+    public Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user) => ReadAsync(() => journal.Drafts.FindAsync(room, seq, user));
+
     public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part) => ReadAsync(async () =>
     {
         var rooms = await journal.Lists.OfAsync(user, part.Skip, only: part.Room).ConfigureAwait(false);

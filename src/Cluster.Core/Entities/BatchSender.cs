@@ -52,7 +52,7 @@ internal sealed class BatchSender : Batcher
         Append(peer, item);
 
         // A signal, such as typing, may be late. On a busy node it leaves with the next batch, and costs no message of its own.
-        if (item is not IEntitySignal || peer.IsSelf) Queued();
+        if (item is not IEntitySignal { MayBeLate: true } || peer.IsSelf) Queued();
         else if (Interlocked.Exchange(ref _hasLateItems, true) is false) _ = SendLateItemsAsync();
     }
 

@@ -117,7 +117,11 @@ internal sealed record EntityEvents(string Key, IReadOnlyList<EntityItem> Items)
 }
 
 /// <summary>Something that an entity passes on to its subscribers and does not store. It may get lost.</summary>
-internal interface IEntitySignal : IEntityMessage;
+internal interface IEntitySignal : IEntityMessage
+{
+    /// <summary>It may wait for the next batch to its node.</summary>
+    bool MayBeLate => true;
+}
 
 /// <summary>Tells an entity's actor that its snapshot of this event is committed; 0 if that is not known.</summary>
 internal sealed record SnapshotSaved(long Seq) : INoSerializationVerificationNeeded, IDeadLetterSuppression;

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Notifications;
@@ -63,10 +64,13 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     {
         var room = row.Room!;
         var item = row.Item ?? throw new InvalidDataException($"The event cannot be read. {row.Fault}");
+        if (setup.WaitsForStreams && item.Event is (SaidEvent { Stream: StreamState.Open } or SaidEvent { EndedBy: > 0 })) return null;
         if (item.Event is EditedEvent edit)
         {
             var message = await journal.FindAsync(room, edit.Of).ConfigureAwait(false);
-            item = item with { Event = edit.WithContentOf(message?.Event, item.Seq) };
+            item = setup.WaitsForStreams && edit.EndsStream && message is not null
+                ? message.ToItem(edit.Of)
+                : item with { Event = edit.WithContentOf(message?.Event, item.Seq) };
         }
 
         var happened = FeedEvent.Of(room, item);

@@ -55,6 +55,7 @@ internal sealed class FeedFeature(NodeState node, ControllerRegistry controllers
             Recipients = (services, sent, cancel) => MissedMessages.ByWhomAsync(sent, journal.Mentions, services.GetRequiredService<IPresence>(), cancel),
             Wants = MissedMessages.MayConcernSomebody,
             Delay = MissedMessages.Delay,
+            WaitsForStreams = true,
         });
 
     /// <inheritdoc cref="Add" path="/exception" />
@@ -63,7 +64,14 @@ internal sealed class FeedFeature(NodeState node, ControllerRegistry controllers
         var sender = new RoomWebhook(options);
         var feed = $"webhook-{name.ToLowerInvariant()}";
         if (options.Types.Any(type => type != WebhookBody.Missed))
-            Add(new FeedSetup(feed, options.Feed, (_, happened, _, cancel) => sender.HandleAsync(happened, cancel)) { Wants = sender.Wants });
+        {
+            Add(new FeedSetup(feed, options.Feed, (_, happened, _, cancel) => sender.HandleAsync(happened, cancel))
+            {
+                Wants = sender.Wants,
+                WaitsForStreams = true,
+            });
+        }
+
         if (options.Types.Contains(WebhookBody.Missed))
             AddMissed($"{feed}-missed", options.Feed, (_, sent, user, cancel) => sender.HandleMissedAsync(sent, user, cancel));
     }

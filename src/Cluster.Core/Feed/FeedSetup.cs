@@ -12,6 +12,9 @@ internal sealed record FeedSetup(string Name, FeedOptions Options, Func<IService
     /// <summary>Events for which it returns false are passed over; null takes all.</summary>
     public Func<FeedEvent, bool>? Wants { get; init; }
 
+    /// <summary>A streamed message is delivered once, in place of the event that ends it.</summary>
+    public bool WaitsForStreams { get; init; }
+
     /// <summary>How old an event must be before it is delivered.</summary>
     public TimeSpan Delay { get; init; }
 }

@@ -126,7 +126,8 @@ internal sealed class FeedWorkers : IAsyncDisposable
     private TimeSpan? DueAt(FeedRow row)
     {
         if (row.Room is null) return null;
-        if (row.Item is not null && _setup.Wants?.Invoke(FeedEvent.Of(row.Room, row.Item)) == false) return null;
+        var becomesMessage = _setup.WaitsForStreams && row.Item?.Event is Rooms.EditedEvent { EndsStream: true };
+        if (row.Item is not null && !becomesMessage && _setup.Wants?.Invoke(FeedEvent.Of(row.Room, row.Item)) == false) return null;
         if (_setup.Delay <= TimeSpan.Zero) return TimeSpan.Zero;
         var early = DateTimeOffset.FromUnixTimeMilliseconds(row.AtUnixMs) + _setup.Delay - DateTimeOffset.UtcNow;
         return Now + (early < _setup.Delay ? early : _setup.Delay); // The room's node may have a fast clock.

@@ -41,6 +41,8 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
 
     public bool IsEdited { get; init; }
 
+    public StreamState Stream { get; init; }
+
     public IReadOnlyList<RoomFile> Files { get; init; } = [];
 
     public IReadOnlyList<Reaction> Reactions { get; init; } = [];
@@ -62,6 +64,7 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
         if (IsOff) json.WriteBoolean("off"u8, true);
         if (IsDeleted) json.WriteBoolean("deleted"u8, true);
         if (IsEdited) json.WriteBoolean("edited"u8, true);
+        if (Stream != StreamState.None) json.WriteString("stream"u8, EnumNames.Of(Stream));
         if (Files.Count > 0) WriteFiles(json, "files");
         if (Reactions.Count > 0) WriteReactions(json);
         OwnFields?.Invoke(json);

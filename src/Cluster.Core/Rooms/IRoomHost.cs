@@ -61,6 +61,9 @@ internal interface IRoomHost : IEntitySubscriptions
     /// <summary>Tells those who follow the room that a member writes something. It may get lost.</summary>
     void Type(string room, string user);
 
+    /// <summary>Asks a room to send the whole text of an open message. It may get lost.</summary>
+    void AskForDraft(string room, long of);
+
     /// <summary>Called with a user who is connected here and whose list of rooms has changed. It may get lost.</summary>
     event Action<string>? RoomsChanged;
 

@@ -13,6 +13,12 @@ internal interface IRoomStore
     /// <exception cref="InvalidDataException">An item was written by a newer release; the message says so, and the fix.</exception>
     Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit);
 
+    /// <summary>As <see cref="RoomJournal.MessagesAsync"/>; null: the database is unavailable.</summary>
+    Task<IReadOnlyList<RoomItem>?> MessagesAsync(string room, long after, long last, int limit, bool newest);
+
+    /// <summary>The stored draft of a user's open message, or none; null: the database is unavailable.</summary>
+    Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user);
+
     /// <summary>As <see cref="OwnRooms.OfAsync"/>, with exact counts; null: the database is unavailable.</summary>
     Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part);
 

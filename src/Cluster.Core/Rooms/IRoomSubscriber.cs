@@ -18,6 +18,12 @@ internal interface IRoomSubscriber : IRelaySubscriber
 
     void IRelaySubscriber.Changed(IEntityListener relay) => RoomChanged((RoomRelay)relay);
 
+    /// <summary><see cref="RoomRelay.Drafts"/> has changed. It must not block.</summary>
+    void DraftsChanged()
+    {
+        // Most programs wait for the end of a message.
+    }
+
     /// <summary>A member writes something.</summary>
     void Typing(string user)
     {

@@ -15,6 +15,9 @@ internal static class LinkWire
         WireType.Of<RoomQuery, Wire.RoomQuestion>("room.question.v1", Wire.RoomQuestion.Parser, ToWire, From),
         WireType.Of<EntitySubscribe, Wire.RoomListen>("room.listen.v1", Wire.RoomListen.Parser, ToWire, From),
         WireType.Of<RoomTyping, Wire.RoomTyping>("room.typing.v1", Wire.RoomTyping.Parser, ToWire, From),
+        WireType.Of<DraftChanged, Wire.RoomDraft>("room.draft.v1", Wire.RoomDraft.Parser, ToWire, From),
+        WireType.Of<DraftWanted, Wire.RoomDraft>("room.draft-wanted.v1", Wire.RoomDraft.Parser,
+            wanted => new() { Room = wanted.Key, Of = wanted.Of }, wire => new(wire.Room, wire.Of)),
         WireType.Of<EntitySubscribed, Wire.RoomListening>("room.listening.v1", Wire.RoomListening.Parser, ToWire, From),
         WireType.Of<EntityAnswers, Wire.RoomAnswers>("room.answers.v1", Wire.RoomAnswers.Parser, ToWire, From),
         WireType.Of<EntityEvents, Wire.RoomNews>("room.news.v1", Wire.RoomNews.Parser, ToWire, From),
@@ -41,6 +44,7 @@ internal static class LinkWire
                 EntitySubscribe listen => new() { Listen = ToWire(listen) },
                 EntitySubscribed listening => new() { Listening = ToWire(listening) },
                 RoomTyping typing => new() { Typing = ToWire(typing) },
+                DraftChanged draft => new() { Draft = ToWire(draft) },
                 LocateEntity locate => new() { Locate = locate.Key },
                 _ => new() { Gone = ((SubscriptionEnded)item).Key },
             });
@@ -77,6 +81,7 @@ internal static class LinkWire
         { Listen: { } listen } => From(listen),
         { Listening: { } listening } => From(listening),
         { Typing: { } typing } => From(typing),
+        { Draft: { } draft } => From(draft),
         { HasGone: true } => new SubscriptionEnded(item.Gone),
         { HasLocate: true } => new LocateEntity(item.Locate),
         _ => null,
@@ -111,6 +116,20 @@ internal static class LinkWire
     private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Key, User = typing.User };
 
     private static RoomTyping From(Wire.RoomTyping wire) => new(wire.Room, wire.User);
+
+    private static Wire.RoomDraft ToWire(DraftChanged draft) => new()
+    {
+        Room = draft.Key,
+        Of = draft.Of,
+        Head = draft.Head,
+        Version = draft.Piece.Version,
+        Keep = draft.Piece.Keep,
+        Text = draft.Piece.Text,
+        Reminder = draft.IsReminder,
+    };
+
+    private static DraftChanged From(Wire.RoomDraft wire) =>
+        new(wire.Room, wire.Of, wire.Head, new Piece(wire.Version, wire.Keep, wire.Text)) { IsReminder = wire.Reminder };
 
     private static Wire.RoomListening ToWire(EntitySubscribed listening) =>
         new() { Room = listening.Key, Head = listening.Head, Members = listening.Count };

@@ -20,6 +20,8 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
 
     public static bool IsNeeded(RoomCommand command) => command is ChangeCommand or SayCommand { Files.Count: > 0 };
 
+    public bool Has(RoomCommand command) => _waiting.Any(waiting => waiting.Call.Command == command);
+
     public bool TryAdd(RoomCall call, IActorRef caller)
     {
         if (_waiting.Count >= WaitingMax) return false;
@@ -48,7 +50,16 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
             return new Found(say with { Found = await journal.Files.WaitingAsync(room, say.User, say.Files).ConfigureAwait(false) });
         var change = (ChangeCommand)command;
         var row = await journal.FindAsync(room, change.Of).ConfigureAwait(false);
-        return new Found(change with { Original = row?.Event as SaidEvent }) { Message = row };
+        change = change with { Original = row?.Event as SaidEvent };
+        return new Found(change is EndStreamCommand end ? await WithDraftAsync(end).ConfigureAwait(false) : change) { Message = row };
+    }
+
+    private async Task<EndStreamCommand> WithDraftAsync(EndStreamCommand end)
+    {
+        if (await journal.Drafts.FindAsync(room, end.Of).ConfigureAwait(false) is [var draft]) end = end with { Draft = draft };
+        if (end is not { How: ChatRooms.StreamState.Stopped, Original.Reply: > 0 }) return end;
+        var question = await journal.FindAsync(room, end.Original.Reply).ConfigureAwait(false);
+        return end with { Asker = (question?.Event as SaidEvent)?.User };
     }
 
     /// <param name="Command">With what was looked up.</param>

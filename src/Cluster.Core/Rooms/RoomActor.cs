@@ -101,10 +101,19 @@ internal abstract class RoomActor : EntityActor
     }
 
     /// <summary>Lets the room do something of its own accord.</summary>
-    protected void Act(RoomCommand command)
+    protected void Act(RoomCommand command, StoredEvent? message = null)
     {
-        if (IsServing() && _memory.Act(command, NowUnixMs) is { } stored) Write(WithRows(stored, _memory.Head, message: null));
+        if (IsServing() && _memory.Act(command, NowUnixMs) is { } stored) Write(WithRows(stored, _memory.Head, message));
     }
+
+    /// <summary>The same, once the message is looked up. It may come to nothing.</summary>
+    protected void ActOnMessage(ChangeCommand change)
+    {
+        if (_lookups?.Has(change) != true) LookUp(new RoomCall(Key, 0, change, default, EntityCall.Unordered), ActorRefs.Nobody);
+    }
+
+    /// <summary>Adds what only the actor knows to a command that was looked up.</summary>
+    protected virtual RoomCommand WithMemory(RoomCommand found) => found;
 
     private void LookUp(RoomCall call, IActorRef caller)
     {
@@ -128,7 +137,9 @@ internal abstract class RoomActor : EntityActor
         }
         else
         {
-            Take(next.Call with { Command = found.Command }, next.Caller, found.Message);
+            var command = WithMemory(found.Command);
+            if (next.Caller.IsNobody()) Act(command, found.Message);
+            else Take(next.Call with { Command = command }, next.Caller, found.Message);
             _lookups.DecidedAt = _memory.Head;
         }
 
@@ -161,8 +172,16 @@ internal abstract class RoomActor : EntityActor
         }
     }
 
-    /// <summary>A changed message's own row is rewritten, so that old pages and later backups lack its former text.</summary>
     private StoredEvent WithRows(StoredEvent stored, long seq, StoredEvent? message)
+    {
+        stored = WithRoomRows(stored, seq, message);
+        return _journal.Drafts.With(Key, stored.Event, seq, message?.Event) is { } draft
+            ? stored with { Beside = [.. stored.Beside, draft] }
+            : stored;
+    }
+
+    /// <summary>A changed message's own row is rewritten, so that old pages and later backups lack its former text.</summary>
+    private StoredEvent WithRoomRows(StoredEvent stored, long seq, StoredEvent? message)
     {
         if (stored.Event is ChangedEvent changed && message is { Event: SaidEvent said })
         {

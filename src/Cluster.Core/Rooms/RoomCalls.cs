@@ -31,6 +31,10 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         await foreach (var item in reader.ReadAsync(cancel).ConfigureAwait(false)) yield return item;
     }
 
+    /// <inheritdoc cref="MessageWatcher.WatchAsync" />
+    public IAsyncEnumerable<RoomEntry> WatchAsync(string room, long seq, CancellationToken cancel) =>
+        new MessageWatcher(_relays.Value, room, seq).WatchAsync(cancel);
+
     public void Dispose()
     {
         if (_relays.IsValueCreated) _relays.Value.Dispose();

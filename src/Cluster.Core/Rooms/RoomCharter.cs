@@ -24,4 +24,7 @@ internal sealed record RoomCharter(bool IsOwned, bool IsClosed, IReadOnlyList<st
 
     /// <summary>The ids in a conversation whose users were erased, each with the first event that the id may read.</summary>
     public IReadOnlyList<(string User, long Seq)> FirstReadable { get; init; } = [];
+
+    /// <summary>The messages that are still being written, each with its author.</summary>
+    public IReadOnlyList<(long Seq, string User)> OpenMessages { get; init; } = [];
 }

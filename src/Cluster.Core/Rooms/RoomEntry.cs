@@ -81,6 +81,9 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
     /// <summary>Whether it is a message that was edited.</summary>
     public bool IsEdited { get; init; }
 
+    /// <summary>Of a streamed message, and of the <see cref="RoomEntryKind.Edited"/> entry that ends it with its whole text.</summary>
+    public StreamState Stream { get; init; }
+
     /// <summary>The files of a message.</summary>
     public IReadOnlyList<MessageFile> Files { get; init; } = ValueList<MessageFile>.Empty;
 
@@ -102,6 +105,7 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
             Type = facts.Type,
             DataText = facts.Data,
             IsEdited = facts.IsEdited,
+            Stream = facts.Stream,
             Files = ListOf(facts.Files, MessageFile.Of),
             Reactions = ListOf(facts.Reactions, reaction => new MessageReaction(reaction.Emoji, new ValueList<string>(reaction.Users))),
         };

@@ -17,6 +17,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     private readonly string _read;
     private readonly string _some;
     private readonly string _ages;
+    private readonly string _messages;
 
     /// <param name="store">Where they are.</param>
     /// <param name="age">No read returns older events; zero for any age.</param>
@@ -34,10 +35,16 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Conversations = new Conversations(store, Reader);
         Unread = new UnreadCounts(store, Reader, OldestTicks);
         Mentions = new UserMentions(store, OldestTicks, clock);
+        Drafts = new DraftTable(store, Reader);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
         _read = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND sequence_number > @after AND {kept} ORDER BY sequence_number LIMIT @limit";
         _some = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND {kept} AND sequence_number IN ";
+        _messages = $"""
+            SELECT sequence_number, manifest, message FROM {table}
+            WHERE persistence_id = @id AND sequence_number > @after AND sequence_number <= @last AND manifest = '{RoomWire.Message}' AND {kept}
+            ORDER BY sequence_number
+            """;
         _ages = $"""
             SELECT sequence_number, created FROM {table}
             WHERE persistence_id = @id AND sequence_number <= @upTo AND {RoomSchema.IsFed(store)}
@@ -67,6 +74,8 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
 
     public UserMentions Mentions { get; }
 
+    public DraftTable Drafts { get; }
+
     /// <summary>The persistence id of a room.</summary>
     public static string IdOf(string room) => RoomTraits.Of(room).IdPrefix + RoomKey.NameOf(room);
 
@@ -86,6 +95,15 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         var messages = (await SomeAsync(room, edited).ConfigureAwait(false)).ToDictionary(row => row.Seq, row => row.Stored.Event);
         return items.ConvertAll(item =>
             item.Event is EditedEvent edit ? item with { Event = edit.WithContentOf(messages.GetValueOrDefault(edit.Of), item.Seq) } : item);
+    }
+
+    /// <summary>The first or the newest messages among the events after one sequence number, up to another. The oldest comes first.</summary>
+    /// <exception cref="DbException">The store does not answer.</exception>
+    public async Task<List<RoomItem>> MessagesAsync(string room, long after, long last, int limit, bool newest)
+    {
+        var page = new StoreStatement(
+            $"{_messages} {(newest ? "DESC" : "")} LIMIT @limit", ("id", IdOf(room)), ("after", after), ("last", last), ("limit", limit));
+        return [.. (await RowsAsync(page).ConfigureAwait(false)).Select(row => row.Stored.ToItem(row.Seq)).OrderBy(item => item.Seq)];
     }
 
     /// <summary>One event; null where it is not kept.</summary>

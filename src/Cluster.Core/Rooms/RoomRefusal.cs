@@ -79,4 +79,16 @@ public enum RoomRefusal
 
     /// <summary>Only a user who has raised their hand can be brought on stage.</summary>
     NoRaisedHand,
+
+    /// <summary>The streamed message has ended, or the message was not streamed.</summary>
+    NotOpen,
+
+    /// <summary>A streamed message cannot be edited before it has ended.</summary>
+    StillOpen,
+
+    /// <summary>The room lacks an earlier piece of the streamed message, or has a later one than the last.</summary>
+    WrongPiece,
+
+    /// <summary>The room has 256 open messages.</summary>
+    TooManyOpen,
 }

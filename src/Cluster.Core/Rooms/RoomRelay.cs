@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using ActorCluster.Entities;
 
 namespace ActorCluster.Rooms;
@@ -11,6 +12,9 @@ internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window
 
     /// <summary>The frame that was made last.</summary>
     public RoomFrame? Frame => _frame;
+
+    /// <inheritdoc cref="RelayDrafts.All" />
+    public ImmutableDictionary<long, RelayedDraft> Drafts => _window.Drafts.All;
 
     public override int Revision => _driver.Erasures.Count;
 
@@ -35,6 +39,7 @@ internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window
         lock (Lock)
         {
             if (_window.Expire(_driver.OldestUnixMs)) _frame = null;
+            _window.Drafts.MayAskAgain();
         }
 
         base.Tick(entities);
@@ -74,6 +79,7 @@ internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window
 
     public override void Signalled(IEntitySignal signal)
     {
+        if (signal is DraftChanged change) Take(change);
         if (signal is not RoomTyping typing) return;
         foreach (var subscriber in RoomSubscribers) subscriber.Typing(typing.User);
     }
@@ -81,6 +87,16 @@ internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window
     protected override void Received(IReadOnlyList<EntityItem> items)
     {
         if (_driver.Erasures.ConcernAny(items)) _window.DropThrough(_driver.Erasures.Concern);
+    }
+
+    private void Take(DraftChanged change)
+    {
+        var before = Drafts;
+        bool isTaken;
+        lock (Lock) isTaken = _window.Drafts.TryTake(change);
+        if (!isTaken) _driver.AskForDraft(Key, change.Of);
+        if (Drafts == before) return;
+        foreach (var subscriber in RoomSubscribers) subscriber.DraftsChanged();
     }
 
     private string[] UsersOf(bool onlyWatching) => ReportsUsers

@@ -23,6 +23,9 @@ internal sealed class RoomRelays : EntityRelays<RoomItem>
     /// <inheritdoc cref="EntityRelays{TItem}.Subscribe" />
     public RoomRelay Follow(string room, IRoomSubscriber subscriber) => (RoomRelay)Subscribe(room, subscriber);
 
+    /// <inheritdoc cref="IRoomHost.AskForDraft" />
+    public void AskForDraft(string room, long of) => _host.AskForDraft(room, of);
+
     /// <summary>A page of a room's history: from memory if a relay has it, else from the journal.</summary>
     public override async Task<IReadOnlyList<RoomItem>?> PageAsync(string key, long after, int limit, long head)
     {

@@ -8,6 +8,8 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
     /// <summary>Members of the room after the newest item.</summary>
     public int Members { get; private set; }
 
+    public RelayDrafts Drafts { get; } = new();
+
     public override void Subscribed(long head, int count)
     {
         if (!IsLive) Members = count;
@@ -58,6 +60,7 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
     {
         item.MembersAfter = Members = item.MembersAfter ?? Members + MembersBy(item); // Rows of the former engine do not tell.
         Amend(item);
+        Drafts.Take(item);
     }
 
     /// <summary>Whoever reads the message from here gets it as it is now.</summary>

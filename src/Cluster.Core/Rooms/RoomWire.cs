@@ -112,6 +112,7 @@ internal static class RoomWire
                 Blockers = { charter.Blockers },
             };
             foreach (var (user, first) in charter.FirstReadable) wire.Charter.FirstReadable.Add(user, first);
+            foreach (var (seq, user) in charter.OpenMessages) wire.Charter.OpenMessages.Add(seq, user);
         }
         foreach (var (user, seq, role) in snapshot.Members)
             wire.Members.Add(new Wire.RoomSnapshot.Types.Member { User = user, JoinedSeq = seq, Role = role - RoomRole.Member });
@@ -136,5 +137,6 @@ internal static class RoomWire
         LastOwner = wire.LastOwner,
         Blockers = [.. wire.Blockers],
         FirstReadable = [.. wire.FirstReadable.Select(first => (first.Key, first.Value))],
+        OpenMessages = [.. wire.OpenMessages.Select(open => (open.Key, open.Value))],
     };
 }

@@ -15,6 +15,8 @@ internal static class AkkaDefaults
     public static Config For(ClusterOptions options)
     {
         _ = NodeLink.TryParse(options.Node.Link, out var link);
+        var isMapped = NodeLink.TryParse(options.Node.Bind, out var bound);
+        if (!isMapped) bound = link;
         var roles = string.Join(", ", CommaList.Split(options.Node.Roles).Select(r => $"\"{r.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\""));
         return ConfigurationFactory.ParseString(string.Create(CultureInfo.InvariantCulture, $$"""
             {{StoreLease.DefaultSettings}}
@@ -34,8 +36,9 @@ internal static class AkkaDefaults
                 # Under this name Akka.Remote.Hosting sets addresses.
                 dot-netty.tcp {
                   transport-class = "{{typeof(LinkTransport).AssemblyQualifiedName}}"
-                  hostname = "{{link.Host}}"
-                  port = {{link.Port}}
+                  hostname = "{{bound.Host}}"
+                  port = {{bound.Port}}
+                  {{(isMapped ? $"public-hostname = \"{link.Host}\", public-port = {link.Port}" : "")}}
                   # A member is dialled again and again for so long, and messages to it wait. The resolver has decided long before, unless the store is away.
                   connection-timeout = {{15_000 + 5 * (long)options.Downing.StableAfter.TotalMilliseconds}}ms
                   # The coordinator of 256 shards of several types sends its whole state in one message.

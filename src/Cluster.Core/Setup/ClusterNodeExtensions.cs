@@ -25,7 +25,15 @@ public static class ClusterNodeExtensions
     /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
     /// <remarks>Sets <c>akka.*</c> keys only where the program has not: its own values win.</remarks>
     public static AkkaConfigurationBuilder WithClusterNode(
-        this AkkaConfigurationBuilder akka, IConfigurationSection section, Action<ClusterOptions>? defaults = null)
+        this AkkaConfigurationBuilder akka, IConfigurationSection section, Action<ClusterOptions>? defaults = null) =>
+        AddNode(akka, section, defaults, complete: null);
+
+    /// <param name="akka">The builder inside <c>AddAkka</c>.</param>
+    /// <param name="section">The settings.</param>
+    /// <param name="defaults">Runs before they are bound.</param>
+    /// <param name="complete">Runs after that.</param>
+    internal static AkkaConfigurationBuilder AddNode(
+        AkkaConfigurationBuilder akka, IConfigurationSection section, Action<ClusterOptions>? defaults, Action<ClusterOptions>? complete)
     {
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(section);
@@ -37,6 +45,8 @@ public static class ClusterNodeExtensions
         var unfit = ClusterOptionsBinder.Bind(options, imported.Settings);
         var (unread, ignored, doubts) = ClusterOptionsBinder.Bind(options, section);
         if (imported.Hosts.Count > 0) options.Node.Name = imported.Settings["Cluster:Node:Name"]; // As the list of hosts spells it.
+        complete?.Invoke(options);
+        options.Node.Name = ReplicaName.Of(options.Node.Name);
         options.Node.IsListed = imported.Settings.GetValueOrDefault("Cluster:Node:Clients") == options.Node.Clients;
         string[] faults = [.. unfit, .. unread, .. NodeImport.Faults(imported, options), .. ClusterOptionsValidator.Faults(options)];
         if (faults.Length > 0) throw new ClusterStartException(string.Join('\n', faults));

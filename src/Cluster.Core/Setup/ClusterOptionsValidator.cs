@@ -46,6 +46,8 @@ internal static class ClusterOptionsValidator
             yield return $"Cluster:Node:Link is '{node.Link}'; give host:port, for example 10.0.0.1:8091.";
         else if (IPAddress.TryParse(link.Host, out var bound) && (bound.Equals(IPAddress.Any) || bound.Equals(IPAddress.IPv6Any)))
             yield return $"Cluster:Node:Link is '{node.Link}'; other nodes dial this address, so give one that reaches this machine, for example 10.0.0.1:8091.";
+        if (node.Bind.Length > 0 && (!NodeLink.TryParse(node.Bind, out var listening) || (listening.Port == 0 && link.Port > 0)))
+            yield return $"Cluster:Node:Bind is '{node.Bind}'; give the host and port to which Cluster:Node:Link leads, for example 0.0.0.0:8091.";
     }
 
     private static IEnumerable<string> Cluster(ClusterOptions options)

@@ -95,7 +95,9 @@ internal sealed class HostRun
             return;
         }
         _node = CoreFeatures.Of(akka);
-        if (_node.State.OwnsCluster && NodeLink.FaultOf(_node.State.Options.Node.Link) is { } taken) throw new ClusterStartException(taken);
+        var own = _node.State.Options.Node;
+        var (key, address) = own.Bind.Length > 0 ? (nameof(own.Bind), own.Bind) : (nameof(own.Link), own.Link);
+        if (_node.State.OwnsCluster && NodeLink.FaultOf(key, address) is { } taken) throw new ClusterStartException(taken);
     }
 
     private bool IsOfTheStop(Exception cause) => cause is OperationCanceledException && _lifetime?.ApplicationStopping.IsCancellationRequested == true;

@@ -150,6 +150,7 @@ internal sealed class Eraser(UserErasure erasure, ChatHost host, RoomJournal jou
         [
             new PresenceStore(_store).Delete(_user),
             .. journal.Mentions.Tables.Forget(_user),
+            journal.Drafts.Forget(_user),
             new StuckTable(_store).ForgetCauses,
             new($"DELETE FROM {_store.Table(RoomSchema.DisplayNames)} WHERE user_name = @user", ("user", _user)),
         ], stop).ConfigureAwait(false);

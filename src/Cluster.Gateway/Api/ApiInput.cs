@@ -47,6 +47,13 @@ internal sealed class ApiInput(HttpRequest request)
 
     public long? Number(string name) => Text(name) is { Length: > 0 } text ? NumberOf(name, text) : null;
 
+    public bool Flag(string name) => Text(name)?.Trim().ToLowerInvariant() switch
+    {
+        null or "" or "false" or "0" => false,
+        "true" or "1" => true,
+        _ => throw ApiProblem.Invalid($"{name} is true or false."),
+    };
+
     /// <summary>In milliseconds since 1970, from that number or from ISO 8601. A time without a zone is UTC.</summary>
     public long? Time(string name) => Text(name)?.Trim() is not { Length: > 0 } text ? null
         : text.All(char.IsAsciiDigit) ? Milliseconds(name, NumberOf(name, text))

@@ -111,7 +111,8 @@ internal static class ApiQueries
             },
         };
         var room = await call.RoomAsync().ConfigureAwait(false);
-        var page = await call.AskAsync(new HistoryRequest(room, from, isBackwards, LimitOf(call))).ConfigureAwait(false);
+        var request = new HistoryRequest(room, from, isBackwards, LimitOf(call)) { OnlyMessages = call.Input.Flag("onlyMessages") };
+        var page = await call.AskAsync(request).ConfigureAwait(false);
         await call.ReplyAsync(w =>
         {
             HistoryFrames.Write(w, page);

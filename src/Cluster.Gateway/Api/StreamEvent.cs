@@ -3,7 +3,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>An event of a stream, as server-sent events and the hub frame it.</summary>
-/// <param name="Name"><c>ready</c>, <c>rewind</c>, <c>skip</c>, <c>item</c> or <c>left</c>.</param>
+/// <param name="Name"><c>ready</c>, <c>rewind</c>, <c>skip</c>, <c>item</c>, <c>grow</c> or <c>left</c>.</param>
 /// <param name="Seq">The sequence number after which the stream continues.</param>
 /// <param name="At">The time of that item, by which a node notices that the database has gone back; 0 if unknown.</param>
 /// <param name="Json">Has no line break: the writer escapes those in strings, and data is stored without white space.</param>

@@ -47,7 +47,7 @@ internal sealed class TargetCheck(string[] parameters, bool hasRoom)
 
     private string? WhyNot(string name, string value, IQueryCollection query)
     {
-        if (parameters.Contains(name) || !Mistakes.IsSet(value)) return null;
+        if (parameters.Contains(name, StringComparer.OrdinalIgnoreCase) || !Mistakes.IsSet(value)) return null;
         if (Array.Find(parameters, known => !query.ContainsKey(known) && Mistakes.IsMisspelling(name, known)) is { } meant)
             return $"There is no parameter {Mistakes.Quoted(name)}; it is called {meant}.";
         var isPaged = parameters.Contains("cursor");

@@ -73,6 +73,8 @@ public static class ClusterApiEndpoint
         ("POST", $"{Room}/messages", commands.Of("say")),
         ("PATCH", $"{Room}/messages/{{seq}}", commands.Of("edit", WithSeq)),
         ("DELETE", $"{Room}/messages/{{seq}}", commands.Of("delete", WithSeq)),
+        ("POST", $"{Room}/messages/{{seq}}/pieces", commands.Of("append", WithSeq)),
+        ("POST", $"{Room}/messages/{{seq}}/stop", commands.Of("stopMessage", WithSeq)),
         ("PUT", $"{Room}/messages/{{seq}}/reactions/{{emoji}}", commands.Of("react", (input, command) => WithEmoji(input, command, isOff: false))),
         ("DELETE", $"{Room}/messages/{{seq}}/reactions/{{emoji}}", commands.Of("react", (input, command) => WithEmoji(input, command, isOff: true))),
         ("POST", $"{Room}/files", ApiFiles.UploadAsync),

@@ -39,6 +39,7 @@ public static class TemporaryCluster
     {
         ["Data"] = folder,
         ["Node:Link"] = "127.0.0.1:0",
+        ["Node:Bind"] = "",
         ["Secret"] = RandomNumberGenerator.GetHexString(64),
         ["SecretFile"] = "",
         ["Secret_File"] = "",

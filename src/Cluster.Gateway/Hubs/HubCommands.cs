@@ -69,7 +69,10 @@ internal sealed class HubCommands(ApiLimits limits)
                 return UserCall.ValueOf(await query.FieldsAsync(query.RequestOf(room, command), context).ConfigureAwait(false));
             case var _ when command.Name == "history":
                 var isBackwards = command.Fields.Before > 0;
-                var request = new HistoryRequest(room!, isBackwards ? command.Fields.Before : command.After, isBackwards, command.Limit);
+                var request = new HistoryRequest(room!, isBackwards ? command.Fields.Before : command.After, isBackwards, command.Limit)
+                {
+                    OnlyMessages = command.Fields.OnlyMessages,
+                };
                 var page = await call.AskAsync(request).ConfigureAwait(false);
                 return json => HistoryFrames.Write(json, page);
             default:

@@ -21,9 +21,10 @@ internal static class CommandBindings
             To.Room, (user, _) => new JoinCommand(user) { IsAttended = true },
             f => f.Fields.Newest > GatewayLimits.ListMax ? $"a newest of {GatewayLimits.ListMax} at most" : null),
         ["leave"] = new RoomBinding(To.Room, (user, _) => new LeaveCommand(user)),
-        ["say"] = new RoomBinding(
-            To.Room, (user, f) => new SayCommand(user, f.Text!) { Reply = f.Fields.Reply, Files = f.Fields.Files, Type = f.Fields.Type, Data = f.Fields.Data },
-            f => f.Text is null ? "a text; the empty text is legal" : null),
+        ["say"] = new RoomBinding(To.Room, Say, f => f.Text is null && !f.Fields.IsStreamed ? "a text; the empty text is legal" : null),
+        ["append"] = new QueryBinding<Nothing>(
+            To.ChatRoom, (room, f) => new AppendRequest(room!, f.Fields.Seq, f.Fields.Piece, f.Text ?? "", f.Fields.IsLast), lacks: Seq),
+        ["stopMessage"] = new RoomBinding(To.ChatRoom, (user, f) => new EndStreamCommand(user, f.Fields.Seq, StreamState.Stopped), Seq),
         ["edit"] = new RoomBinding(To.ChatRoom, (user, f) => new EditCommand(user, f.Fields.Seq, f.Text!) { Data = f.Fields.Data }, SeqAndText),
         ["delete"] = new RoomBinding(To.Room, (user, f) => new DeleteCommand(user, f.Fields.Seq), Seq),
         ["react"] = new RoomBinding(To.ChatRoom, (user, f) => new ReactCommand(user, f.Fields.Seq, f.Text!, f.Fields.IsOff), SeqAndText),
@@ -95,6 +96,15 @@ internal static class CommandBindings
 
     private static CreateCommand Create(string user, ClientFrame.Command frame) =>
         new(user) { IsAttended = true, Title = frame.Fields.Title, Topic = frame.Fields.Topic, Type = frame.Fields.Type, Data = frame.Fields.Data };
+
+    private static SayCommand Say(string user, ClientFrame.Command frame) => new(user, frame.Text ?? "")
+    {
+        Reply = frame.Fields.Reply,
+        Files = frame.Fields.Files,
+        Type = frame.Fields.Type,
+        Data = frame.Fields.Data,
+        IsStreamed = frame.Fields.IsStreamed,
+    };
 
     private static RoomCommand Act(string user, ClientFrame.Command frame) => frame.Conference is { } conference
         ? new ConferenceCommand.Do(user, conference.Act, conference.Whom, conference.Media)

@@ -25,7 +25,9 @@ internal sealed class FieldCheck
         ["create"] = ["title", "topic", "type", "data"],
         ["join"] = ["newest"],
         ["leave"] = [],
-        ["say"] = ["text", "reply", "files", "type", "data"],
+        ["say"] = ["text", "reply", "files", "type", "data", "streamed"],
+        ["append"] = ["seq", "piece", "text", "last"],
+        ["stopMessage"] = ["seq"],
         ["edit"] = ["seq", "text", "data"],
         ["delete"] = ["seq"],
         ["react"] = ["seq", "text", "off"],
@@ -38,7 +40,7 @@ internal sealed class FieldCheck
         ["read"] = ["seq"],
         ["typing"] = [],
         ["focus"] = [],
-        ["history"] = ["after", "before", "limit"],
+        ["history"] = ["after", "before", "limit", "onlyMessages"],
         ["search"] = ["before", "limit", "text", "reply", .. s_filters],
         ["mentions"] = ["before", "limit"],
         ["directory"] = ["behind", "limit", "text"],
@@ -120,7 +122,7 @@ internal sealed class FieldCheck
     private string? WrongValue(string name) => (name, _given[name].ValueKind) switch
     {
         ("text", not (JsonValueKind.String or JsonValueKind.Null)) => "text is no text.",
-        ("off" or "invited", not JsonValueKind.True) when IsSet(name) => $"{name} is true or false.",
+        ("off" or "invited" or "streamed" or "last" or "onlyMessages", not JsonValueKind.True) when IsSet(name) => $"{name} is true or false.",
         ("since" or "until" or "starts", JsonValueKind.Number) when _given[name].TryGetInt64(out var number) =>
             Mistakes.OfTime(name, number),
         _ => null,

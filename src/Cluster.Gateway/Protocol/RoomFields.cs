@@ -79,6 +79,18 @@ internal sealed record RoomFields
     /// <summary>With <c>members</c>.</summary>
     public bool Invited { get; init; }
 
+    /// <summary>With <c>say</c>: the message stays open.</summary>
+    public bool IsStreamed { get; init; }
+
+    /// <summary>With <c>append</c>; 0 for none.</summary>
+    public long Piece { get; init; }
+
+    /// <summary>With <c>append</c>.</summary>
+    public bool IsLast { get; init; }
+
+    /// <summary>With <c>history</c>.</summary>
+    public bool OnlyMessages { get; init; }
+
     /// <summary>Said of an act that there is not.</summary>
     public static string Acts => $"one of {s_acts}";
 
@@ -92,8 +104,12 @@ internal sealed record RoomFields
             Reply = Number("reply", 0, ref why),
             Newest = Number("newest", -1, ref why),
             Before = Number("before", 0, ref why),
-            IsOff = root.TryGetProperty("off", out var off) && off.ValueKind == JsonValueKind.True,
-            Invited = root.TryGetProperty("invited", out var invited) && invited.ValueKind == JsonValueKind.True,
+            Piece = Number("piece", 0, ref why),
+            IsOff = Flag("off"),
+            Invited = Flag("invited"),
+            IsStreamed = Flag("streamed"),
+            IsLast = Flag("last"),
+            OnlyMessages = Flag("onlyMessages"),
             Author = Text("author", ref why),
             Since = Number("since", 0, ref why),
             Until = Number("until", long.MaxValue, ref why),
@@ -112,6 +128,8 @@ internal sealed record RoomFields
             Show = EnumNames.Find<Availability>(Text("show", ref why)),
         };
         return why.Length == 0 ? fields : null;
+
+        bool Flag(string name) => root.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.True;
 
         long Number(string name, long absent, ref string why)
         {

@@ -84,6 +84,20 @@ internal static class ServerFrames
         w.WriteString("user", user);
     });
 
+    /// <summary>Without a room it is the data of an event.</summary>
+    public static byte[] Grow(Growth growth, string? room = null) => Write(w =>
+    {
+        if (room is not null)
+        {
+            w.WriteString("op", "grow");
+            WriteAddress(w, room);
+        }
+
+        w.WriteNumber("of", growth.Of);
+        w.WriteString("text", growth.Text);
+        if (growth.Replaces) w.WriteBoolean("replace", true);
+    });
+
     /// <summary>How those are whom the client watches.</summary>
     public static byte[] Presence(IReadOnlyList<PersonPresence> people) => Write(w =>
     {

@@ -36,6 +36,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     private volatile RoomRelay? _relay;
     private volatile int _openRechecks;
     private volatile bool _isClosed;
+    private (long Since, GrowthCursor Cursor)? _growth;
 
     public string Key => key;
 
@@ -126,11 +127,26 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     public RoomItem Take(RoomItem item)
     {
         After = item.Seq;
+        if (_growth is not null && Relay is { Drafts.IsEmpty: true }) _growth = null;
 
         // Clients of every release reconnect their media after a placed item.
         return item.Event is ConferenceEvent.Assigned { IsMove: true } moved && moved.User == User
             ? item with { Event = new ConferenceEvent.Placed(moved.Server), Encoded = null }
             : Access.Shown(item);
+    }
+
+    /// <summary>What the open messages have gained. Call it after the items that were read are sent, and send each at once.</summary>
+    public IEnumerable<Growth> TakeGrowth()
+    {
+        if (Relay?.Drafts is not { IsEmpty: false } drafts) yield break;
+        if (_growth?.Since != Access.Since) _growth = (Access.Since, new GrowthCursor());
+        var shown = _growth.Value.Cursor;
+        shown.KeepOnly(drafts);
+        if (RelayOfMember is null) yield break;
+        foreach (var (of, (draft, head)) in drafts)
+        {
+            if (Relay is not null && of >= Access.From && head <= After && shown.Advance(of, draft.Text) is { } growth) yield return growth;
+        }
     }
 
     /// <summary>In place of <see cref="Take"/>: adds an item to <see cref="Held"/> if it is about another member of an audience.</summary>
@@ -164,6 +180,9 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
 
     /// <inheritdoc />
     public abstract void RoomChanged(RoomRelay relay);
+
+    /// <inheritdoc />
+    public void DraftsChanged() => Wake();
 
     /// <inheritdoc />
     public virtual void Typing(string user)

@@ -54,6 +54,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
     /// <summary>In parts, since messages may be long: no more is read than one part beyond what the frame takes.</summary>
     private async Task<byte[]?> ReadAsync(HistoryRange range)
     {
+        if (command.Fields.OnlyMessages) return await ReadMessagesAsync(range with { Limit = Math.Min(range.Limit, ItemsPerRead) }).ConfigureAwait(false);
         List<RoomItem> items = [];
         var bytes = 0;
         for (var rest = range; !rest.IsEmpty && bytes <= GatewayLimits.FrameBytesSoft;)
@@ -68,25 +69,30 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
             rest = rest with { From = found.Next, Limit = rest.Limit - found.Items.Count };
         }
 
-        return FrameOf(range, items, isStale: false);
+        return FrameOf(range, range.SliceOf(items), isStale: false);
+    }
+
+    private async Task<byte[]?> ReadMessagesAsync(HistoryRange range)
+    {
+        var (page, rejection) = await range.MessagesAsync(session.Gateway.Host.Store, key).ConfigureAwait(false);
+        return rejection is null ? FrameOf(range, page, isStale: false) : ServerFrames.Error(command.Id, rejection);
     }
 
     /// <summary>Only for an open subscription, whose user may read the room. Null if this node's memory begins later than the page.</summary>
     private byte[]? FromMemory()
     {
-        if (session.Subscriptions.Find(command.Room!) is not { Relay.Newest: var head } cursor) return null;
+        if (command.Fields.OnlyMessages || session.Subscriptions.Find(command.Room!) is not { Relay.Newest: var head } cursor) return null;
 
         // After the head was read, so that the check covers all of the page.
         if (session.Subscriptions.RelayOfMember(cursor) is not { } relay) return null;
         var range = RangeOf(cursor.Access with { Head = head });
         List<RoomItem> items = [];
-        return relay.TryRead(range.After, items, range.Limit, out _) ? FrameOf(range, items, isStale: true) : null;
+        return relay.TryRead(range.After, items, range.Limit, out _) ? FrameOf(range, range.SliceOf(items), isStale: true) : null;
     }
 
     /// <summary>At least one item. Of too many, those are left out that are furthest from where the page was asked for.</summary>
-    private byte[] FrameOf(HistoryRange range, List<RoomItem> read, bool isStale)
+    private byte[] FrameOf(HistoryRange range, HistorySlice page, bool isStale)
     {
-        var page = range.SliceOf(read);
         var bytes = 0;
         var fitting = (range.IsBackwards ? page.Items.Reverse() : page.Items)
             .TakeWhile((item, i) => (bytes += BytesOf(item)) <= GatewayLimits.FrameBytesSoft || i == 0)

@@ -38,7 +38,7 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
     }
 
     /// <summary>Nothing keeps its items back or ends them. Each change of that wakes the writer, which so needs no lock.</summary>
-    public bool IsPlain => Relay is not null && !HasEnded && !HasLeft && !WaitsForTime;
+    public bool IsPlain => Relay is { Drafts.IsEmpty: true } && !HasEnded && !HasLeft && !WaitsForTime;
 
     public bool WaitsForTime => HeldSince is not null || Held is not null || Turns.Count > 0;
 

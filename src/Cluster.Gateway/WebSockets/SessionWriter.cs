@@ -282,6 +282,11 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             cursor.SentAt = session.Now;
         }
 
+        if (cursor is { Relay.Drafts.IsEmpty: false, HasLeft: false, HasEnded: false })
+        {
+            foreach (var growth in cursor.TakeGrowth()) await WriteAsync(ServerFrames.Grow(growth, cursor.Room)).ConfigureAwait(false);
+        }
+
         session.Subscriptions.TakeTurns(cursor);
         return Sent.Something;
     }

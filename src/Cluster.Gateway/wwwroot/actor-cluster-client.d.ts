@@ -94,6 +94,8 @@ export interface Item {
   reply?: number;
   edited?: boolean;
   deleted?: boolean;
+  /** Of a streamed message, and of the `edited` item that ends it with its whole text. */
+  stream?: 'open' | 'complete' | 'stopped' | 'interrupted';
   reactions?: Record<string, string[]>;
   files?: RoomFile[];
   /** The message that an edit, deletion, reaction or pin refers to. */
@@ -211,6 +213,8 @@ export class ClusterClient {
   onSkipped: (room: Room, after: number) => void;
   /** The database was rolled back: drop the items after `after`. */
   onRewound: (room: Room, after: number) => void;
+  /** An open message has this text so far. It is also told after a join or a reconnect. */
+  onGrowth: (room: Room, seq: number, text: string) => void;
   onTyping: (room: Room, user: string) => void;
   /** The result of `rooms()` has changed. */
   onRooms: () => void;
@@ -257,6 +261,10 @@ export class ClusterClient {
   edit(room: Room, seq: number, text: string, options?: Pick<MessageContent, 'data'>): Promise<Sequenced>;
   delete(room: Room, seq: number): Promise<Sequenced>;
   react(room: Room, seq: number, emoji: string, options?: { off?: boolean }): Promise<Sequenced>;
+  /** Ends an open message with its text so far: the user's own, a reply to theirs, or as a moderator any. */
+  stopMessage(room: Room, seq: number): Promise<Sequenced>;
+  /** What `onGrowth` has told last of an open message. */
+  textSoFar(room: Room, seq: number): string | undefined;
   pinMessage(room: Room, seq: number): Promise<Sequenced>;
   unpinMessage(room: Room, seq: number): Promise<Sequenced>;
   read(room: Room, seq: number): Promise<Sequenced>;
@@ -271,6 +279,8 @@ export class ClusterClient {
 
   history(room: Room, after: number, limit: number): Promise<HistoryPage>;
   historyBefore(room: Room, before: number, limit: number): Promise<HistoryPage>;
+  /** Only messages, 100 at most. */
+  messagesBefore(room: Room, before: number, limit: number): Promise<HistoryPage>;
   search(text: string, options?: SearchOptions): Promise<SearchPage>;
   /** The replies to a message, the newest first. */
   thread(room: Room, seq: number, options?: { before?: number; limit?: number }): Promise<SearchPage>;

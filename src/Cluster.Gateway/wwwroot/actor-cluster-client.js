@@ -60,6 +60,8 @@ export class ClusterClient {
     this.onSkipped = () => {};
     /** (room, after): the server's database went back. Drop the items after this one; onItems goes on from there with what the room has now. */
     this.onRewound = () => {};
+    /** (room, seq, text): an open message has this text so far. An `edited` item ends it. */
+    this.onGrowth = () => {};
     /** (room, user): he writes something now. It is told again every 5 s. */
     this.onTyping = () => {};
     /** (): what rooms() answers has changed. After a time without a connection ask again in any case. */
@@ -135,6 +137,12 @@ export class ClusterClient {
   /** {seq} of the change, 0 where it was so already. off: takes the emoji back. */
   react(room, seq, emoji, { off = false } = {}) { return this.#run('react', room, { seq, text: emoji, ...(off && { off }) }); }
 
+  /** Ends an open message with its text so far: the user's own, a reply to theirs, or as a moderator any. */
+  stopMessage(room, seq) { return this.#run('stopMessage', room, { seq }); }
+
+  /** What onGrowth has told last of an open message; undefined for nothing. */
+  textSoFar(room, seq) { return this.#session.rooms.rooms.get(room)?.drafts.get(seq); }
+
   /** Pins a message; for moderators and owners, and for both users of a direct conversation. */
   pinMessage(room, seq) { return this.#run('pinMessage', room, { seq }); }
 
@@ -161,6 +169,9 @@ export class ClusterClient {
 
   /** The same for the newest items before `before`, in order. */
   historyBefore(room, before, limit) { return this.#run('history', room, { before, limit }); }
+
+  /** The same without other items than messages; 100 at most. */
+  messagesBefore(room, before, limit) { return this.#run('history', room, { before, limit, onlyMessages: true }); }
 
   /** {found: [{room, item}], before}: messages with all words of a text, the newest first; in one room, or in all of the user's. */
   search(text, { room = '', author, since, until, before, limit = 20 } = {}) {
@@ -384,6 +395,7 @@ export class ClusterClient {
       else if (effect.skip) this.#raise(() => this.onSkipped(effect.skip.room, effect.skip.after));
       else if (effect.rewind) this.#raise(() => this.#listenerOf(effect.rewind.room).onRewound?.(effect.rewind.after));
       else if (effect.profilesChanged) this.#raise(() => this.onProfiles(effect.profilesChanged));
+      else if (effect.grow) this.#raise(() => this.onGrowth(effect.grow.room, effect.grow.seq, effect.grow.text));
       else if (effect.typing) this.#raise(() => this.onTyping(effect.typing.room, effect.typing.user));
       else if (effect.roomsChanged) this.#raise(() => this.onRooms());
       else if (effect.read) this.#raise(() => this.onRead(effect.read));

@@ -6,6 +6,7 @@ import { addressOf, fieldOf, itemOf, roomOf } from './actor-cluster-rooms.js';
 /** These take effect once and in order; all others are simply asked again. */
 const ORDERED = new Set([
   'create', 'join', 'leave', 'say', 'edit', 'delete', 'react', 'pinMessage', 'unpinMessage', 'do', 'schedule', 'setData', 'block', 'reschedule',
+  'stopMessage',
 ]);
 const ROOMLESS = new Set([
   'presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew', 'directory', 'blocked', 'mentions',

@@ -45,6 +45,7 @@ export const itemOf = raw => ({
   ...(raw.act && { act: raw.act, whom: raw.whom ?? '', media: raw.media ?? [] }),
   ...(raw.type && { type: raw.type }),
   ...(raw.data !== undefined && { data: raw.data }),
+  ...(raw.stream && { stream: raw.stream }),
   ...(raw.system === true && { system: true }),
   ...((raw.kind === 'placed' || raw.kind === 'assigned') && { node: raw.node ?? null }),
   ...(raw.listed !== undefined && { listed: raw.listed }),
@@ -54,6 +55,7 @@ export const itemOf = raw => ({
 class FollowedRoom {
   constructor(name, heldMax) {
     Object.assign(this, { name, heldMax, cursor: 0, head: 0, following: false, held: [], fill: null, fillWaiting: false, fillRefusals: 0, seen: null });
+    this.drafts = new Map(); // The texts so far of the open messages, by sequence number.
   }
 
   get hasGap() { return this.following && this.head > this.cursor; }
@@ -184,6 +186,14 @@ export class RoomStreams {
     this.fillGap(room);
   }
 
+  grow(name, { of, text = '', replace }, effects) {
+    if (!this.rooms.has(name) && !this.commands.isOpening(name)) return;
+    const { drafts } = this.roomOf(name);
+    if (!replace && !drafts.has(of)) return;
+    drafts.set(of, (replace ? '' : drafts.get(of)) + text);
+    effects.push({ grow: { room: name, seq: of, text: drafts.get(of) } });
+  }
+
   skip(name, after, effects) {
     const room = this.rooms.get(name);
     if (!room?.following || !(after > room.cursor)) return;
@@ -232,6 +242,7 @@ export class RoomStreams {
 
   deliver(room, items, effects) {
     room.saw(items);
+    for (const item of items) if (item.kind === 'edited' || item.kind === 'deleted') room.drafts.delete(item.of);
     if (items.length > 0) effects.push({ deliver: { room: room.name, items } });
   }
 

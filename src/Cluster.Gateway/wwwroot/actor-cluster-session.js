@@ -93,7 +93,7 @@ class HostList {
 /**
  * One client's side of the protocol. Every input takes `effects`, an array, and appends what is to be done, in order: {send},
  * {complete, answer}, {reset}, {deliver: {room, items}}, {skip: {room, after}}, {rewind: {room, after}},
- * {endRoom}, {typing: {room, user}}, {roomsChanged}, {read}, {people}, {tell},
+ * {endRoom}, {grow: {room, seq, text}}, {typing: {room, user}}, {roomsChanged}, {read}, {people}, {tell},
  * {stream, event}, {stream, rewound}, {stream, ended}, {timer, afterMs}, {disconnect}, {giveUp}.
  * A connection's life is nextHost, opened, received…, lost, with a tick each second; an attempt that fails skips the middle.
  */
@@ -182,6 +182,7 @@ export class ClientSession {
       case 'ok': this.accepted(frame, effects); break;
       case 'err': this.refused(frame, effects); break;
       case 'items': this.rooms.items(roomOf(frame), frame.items ?? [], effects); break;
+      case 'grow': this.rooms.grow(roomOf(frame), frame, effects); break;
       case 'skip': case 'rewind':
         this.rooms[frame.op](roomOf(frame), frame.after, effects);
         if (frame.at) this.rooms.saw(roomOf(frame), [{ seq: frame.after, at: frame.at }]);

@@ -22,7 +22,7 @@ internal readonly record struct NodeLink(string Host, int Port)
     }
 
     /// <summary>Why this process cannot listen there, found before anything else begins; null if it can.</summary>
-    public static string? FaultOf(string text)
+    public static string? FaultOf(string key, string text)
     {
         if (!TryParse(text, out var link) || link.Port == 0) return null;
         try
@@ -34,11 +34,11 @@ internal readonly record struct NodeLink(string Host, int Port)
         }
         catch (SocketException cause) when (cause.SocketErrorCode == SocketError.AddressAlreadyInUse)
         {
-            return $"Cluster:Node:Link is '{text}', which another process uses. Stop that process, or give a free port.";
+            return $"Cluster:Node:{key} is '{text}', which another process uses. Stop that process, or give a free port.";
         }
         catch (SocketException cause)
         {
-            return $"Cluster:Node:Link is '{text}', at which this machine cannot listen: {cause.Message.TrimEnd('.')}. Give an address of this machine.";
+            return $"Cluster:Node:{key} is '{text}', at which this machine cannot listen: {cause.Message.TrimEnd('.')}. Give an address of this machine.";
         }
     }
 }

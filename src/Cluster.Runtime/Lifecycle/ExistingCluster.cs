@@ -14,7 +14,7 @@ namespace ActorCluster.Lifecycle;
 internal static class ExistingCluster
 {
     /// <summary>Settings of discovery, transport and downing, which are the application's here.</summary>
-    private static readonly string[] s_ofOwnCluster = ["Node:Link", "Node:Roles", "Downing"];
+    private static readonly string[] s_ofOwnCluster = ["Node:Link", "Node:Bind", "Node:Roles", "Downing"];
 
     /// <param name="akka">After <c>WithClustering</c>.</param>
     /// <param name="section">A section like <c>Cluster</c>; null for the defaults.</param>

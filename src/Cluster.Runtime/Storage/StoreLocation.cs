@@ -11,12 +11,14 @@ internal static partial class StoreLocation
     private const string DefaultSchema = "actorcluster";
     private const string Form = "Host=...;Username=...;Password=...;Database=... or postgres://user:password@host/database";
 
+    public static bool IsOfPostgres(string text) => PostgresText.IsUrl(text) || OfAServer().IsMatch(text);
+
     /// <summary>What is wrong with the one that is set, and its fix; null when nothing is.</summary>
     public static string? Fault(StoreOptions store)
     {
         if (store.Postgres.Length == 0)
         {
-            return PostgresText.IsUrl(store.Sqlite) || OfAServer().IsMatch(store.Sqlite)
+            return IsOfPostgres(store.Sqlite)
                 ? "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres."
                 : null;
         }

@@ -171,7 +171,8 @@ export class Rooms {
     if (isUnreadChange && !room.changeUnread(item, this.#mentions(item))) this.#recount(room);
     room.role = roleAfter(item, this.#client.user, room.role);
     if (item.kind === 'blocked' && isOwn) this.learnBlocked();
-    if (isNew && !isOwn && !this.#blocked.has(item.user)) this.onNews(room, item);
+    const isNews = item.stream ? item.kind === 'edited' : isNew; // A streamed message is told once it has its text.
+    if (isNews && !isOwn && !this.#blocked.has(item.user)) this.onNews(room, item);
   }
 
   #recount(room) {

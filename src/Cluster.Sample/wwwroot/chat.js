@@ -213,6 +213,7 @@ async function start() {
   rooms.onItems = showItems;
   rooms.onEnded = (room, message, code) => { if (room === current) notice(`${room.label}: ${explain({ code, message })}`); };
   rooms.onTyping = (room, user) => messages.showTyping(room, user);
+  client.onGrowth = key => key === current?.key && messages.update();
   rooms.onNews = (room, item) => notify(room, item, client.user);
   rooms.onRestarted = (room, after) => messages.restart(room, after);
   client.focus();

@@ -9,7 +9,7 @@ public sealed class ReleasedWireTests
     private static readonly string[] s_addedSince =
     [
         "room.erased.v1", "presence.reads.v1", "conference.assigned.v1", "media.relay-call.v1", "media.relay-reply.v1",
-        "media.server-wanted.v1", "media.relay-failed.v1",
+        "media.server-wanted.v1", "media.relay-failed.v1", "room.draft.v1", "room.draft-wanted.v1",
     ];
 
     private static readonly string[] s_releases = ["54aa57a", "e811d33"];

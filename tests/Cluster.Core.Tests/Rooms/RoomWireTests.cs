@@ -38,6 +38,8 @@ public class RoomWireTests
         ["room.edited.v1"] = ("0A03616E6E18FBE4CA91AF333801880103", new StoredEvent(new EditedEvent("ann", 3, null), At, default, 1)),
         ["room.deleted.v1"] = ("0A03616E6E18FBE4CA91AF333801880103", new StoredEvent(new DeletedEvent("ann", 3), At, default, 1)),
         ["room.reacted.v1"] = ("0A03616E6E12017818FBE4CA91AF333801880103900101", new StoredEvent(new ReactedEvent("ann", 3, "x", IsOff: true), At, default, 1)),
+        ["room.draft.v1"] = ("0A0172100218032004280132026869", new DraftChanged("r", 2, 3, new Piece(4, Piece.KeepAll, "hi"))),
+        ["room.draft-wanted.v1"] = ("0A01721002", new DraftWanted("r", 2)),
         ["room.typing.v1"] = ("0A0472616B751203616E6E", new RoomTyping("raku", "ann")),
         ["room.snapshot.v1"] = ("0A070A03616E6E10010A070A03626F6210021203616E6E1A27090807060504030201111817161514131211180420FBE4CA91AF332A020506320201023A020102", new RoomSnapshot("ann", [new RoomMember("ann", 1), new RoomMember("bob", 2)], [new ClientCommands(Id.Client, 4, At, [new ExecutedCommand(5, 1, 1), new ExecutedCommand(6, 2, 2)])])),
         ["room.call.v1"] = ("0A0472616B75100918032203616E6E2A02686931080706050403020139181716151413121140054801", new RoomCall("raku", 9, new SayCommand("ann", "hi"), Id, IRoomHost.Unordered)),

@@ -61,6 +61,7 @@ public sealed class DecoratorTests
         var type when type == typeof(JsonElement) => JsonElement.Parse("7"),
         var type when type == typeof(ReadOnlyMemory<byte>) => new ReadOnlyMemory<byte>([7]),
         var type when type == typeof(Stream) => new MemoryStream([7]),
+        var type when type == typeof(IAsyncEnumerable<string>) => AsyncEnumerable.Repeat("7", 1),
         var type when type == typeof(CancellationToken) => new CancellationToken(canceled: true),
         var type => System.Runtime.CompilerServices.RuntimeHelpers.GetUninitializedObject(type),
     };

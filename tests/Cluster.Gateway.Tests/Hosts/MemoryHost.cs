@@ -79,6 +79,13 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => cluster.ReadAsync(room, after, limit);
 
+    public Task<IReadOnlyList<RoomItem>?> MessagesAsync(string room, long after, long last, int limit, bool newest) =>
+        throw new NotSupportedException("Tested on a real node.");
+
+    public Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user) => throw new NotSupportedException("Tested on a real node.");
+
+    public void AskForDraft(string room, long of) => throw new NotSupportedException("Tested on a real node.");
+
     public IRoomStore Store => this;
 
     public IPresenceHost Presence => this;

@@ -14,7 +14,7 @@ public sealed class EventFormatTests
 {
     /// <summary>Properties of events that only the rooms need. Any other property must show in the formats.</summary>
     private static readonly string[] s_internal =
-        ["IsAttended", "IsOwned", "IsAdmin", "IsGuest", "IsReplaced", "Device", "UpTo", "IsOfAudience", "IsMove", "Zone"];
+        ["IsAttended", "IsOwned", "IsAdmin", "IsGuest", "IsReplaced", "Device", "UpTo", "IsOfAudience", "IsMove", "Zone", "EndedBy"];
 
     private static readonly Type[] s_types =
         [.. typeof(RoomEvent).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(RoomEvent)) && !type.IsAbstract)];

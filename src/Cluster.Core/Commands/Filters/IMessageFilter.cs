@@ -32,6 +32,12 @@ public sealed record OutgoingMessage(string Room, string User, string Text)
     /// <summary>The sequence number of the message that is edited; 0 for a new message.</summary>
     public long EditOf { get; init; }
 
+    /// <summary>
+    /// The message is streamed, and the text is all that it has so far. The filter is called again for each piece, with
+    /// <see cref="EditOf"/>.
+    /// </summary>
+    public bool IsPartial { get; init; }
+
     /// <summary>The message's type, which an edit cannot change.</summary>
     public string Type { get; init; } = "";
 

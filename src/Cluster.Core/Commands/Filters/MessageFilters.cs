@@ -35,9 +35,46 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         return await reply.ConfigureAwait(false);
     }
 
+    /// <summary>Returns the message as the filters have passed it.</summary>
+    public async Task<Result<OutgoingMessage>> CheckAsync(OutgoingMessage sent)
+    {
+        try
+        {
+            var (passed, rejection) = await _calls.RunAsync((scope, cancel) => RunAsync(scope, sent, cancel)).ConfigureAwait(false);
+            if (rejection is not null) return rejection;
+            if (ReferenceEquals(passed, sent)) return Result.Of(sent);
+            if (passed.Text.Length > Draft.CharactersMax) return Rejections.Of(RoomRefusal.TextTooLong, sent.Room);
+            return (Rejection.UnlessText(passed.Text, "text") ?? CustomData.Validate("", CustomData.TextOf(passed.Data))) is { } invalid
+                ? throw new InvalidOperationException($"The rewritten message is invalid: {invalid.Message}")
+                : Result.Of(passed);
+        }
+        catch (ApplicationBusyException)
+        {
+            return new Rejection(nameof(HostFailure.Busy), "Too many messages are being checked; ask again.") { RetryAfterMs = 1_000 };
+        }
+        catch (Exception cause)
+        {
+            if (_calls.IsTimeToReport()) log.FilterFailed(cause);
+            return s_failed;
+        }
+    }
+
+    /// <summary>The same for a change of a message, which gets that message's type first.</summary>
+    public async Task<Result<OutgoingMessage>> CheckChangeAsync(OutgoingMessage change, RequestContext context)
+    {
+        var (type, unreadable) = await TypeOfAsync(change.Room, change.EditOf, context).ConfigureAwait(false);
+        return unreadable ?? await CheckAsync(change with { Type = type, Principal = context.Caller.Principal }).ConfigureAwait(false);
+    }
+
     private static OutgoingMessage? MessageOf(string room, RoomCommand command) => command switch
     {
-        SayCommand say => new(room, say.User, say.Text) { Type = say.Type, Data = CustomData.ValueOf(say.Data), Files = say.Files.Count },
+        SayCommand say => new(room, say.User, say.Text)
+        {
+            Type = say.Type,
+            Data = CustomData.ValueOf(say.Data),
+            Files = say.Files.Count,
+            IsPartial = say.IsStreamed,
+        },
         EditCommand edit => new(room, edit.User, edit.Text) { EditOf = edit.Of, Data = CustomData.ValueOf(edit.Data) },
         _ => null,
     };
@@ -77,31 +114,13 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
 
     private async Task<Result<RoomCommand>> FilterAsync(string room, RoomCommand command, RequestContext context)
     {
-        if (MessageOf(room, command) is not { } message) return Result.Of(command);
-        var (type, unreadable) = command is EditCommand edit ? await TypeOfAsync(room, edit.Of, context).ConfigureAwait(false) : Result.Of(message.Type);
-        if (unreadable is not null) return unreadable;
-        var sent = message with { Principal = context.Caller.Principal, Type = type };
+        if (MessageOf(room, command) is not { } sent) return Result.Of(command);
+        sent = sent with { Principal = context.Caller.Principal };
         if (command is SayCommand { Files.Count: > 0 } say)
             sent = sent with { Attachments = await AttachmentsAsync(room, say).ConfigureAwait(false) };
-        try
-        {
-            var (passed, rejection) = await _calls.RunAsync((scope, cancel) => RunAsync(scope, sent, cancel)).ConfigureAwait(false);
-            if (rejection is not null) return rejection;
-            if (ReferenceEquals(passed, sent)) return Result.Of(command);
-            var rewritten = Rewritten(command, passed);
-            if (passed.Text.Length > ChatRoom.TextCharactersMax) return Rejections.Of(RoomRefusal.TextTooLong, room);
-            return rewritten.Validate(RoomKey.KindOf(room)) is { } invalid
-                ? throw new InvalidOperationException($"The rewritten message is invalid: {invalid.Message}")
-                : Result.Of(rewritten);
-        }
-        catch (ApplicationBusyException)
-        {
-            return new Rejection(nameof(HostFailure.Busy), "Too many messages are being checked; ask again.") { RetryAfterMs = 1_000 };
-        }
-        catch (Exception cause)
-        {
-            if (_calls.IsTimeToReport()) log.FilterFailed(cause);
-            return s_failed;
-        }
+        var (passed, rejection) = await (command is EditCommand ? CheckChangeAsync(sent, context) : CheckAsync(sent)).ConfigureAwait(false);
+        if (rejection is not null) return rejection;
+        if (passed.Text == sent.Text && CustomData.TextOf(passed.Data) == CustomData.TextOf(sent.Data)) return Result.Of(command);
+        return passed.Text.Length > ChatRoom.TextCharactersMax ? Rejections.Of(RoomRefusal.TextTooLong, room) : Result.Of(Rewritten(command, passed));
     }
 }

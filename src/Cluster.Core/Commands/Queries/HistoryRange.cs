@@ -31,6 +31,15 @@ internal readonly record struct HistoryRange(RoomAccess Access, long From, bool 
 
     private long AskedAfter => IsBackwards ? Math.Max(0, Last - Limit) : From;
 
+    /// <summary>Reads a page that has only messages. It reaches as far as it must to be full.</summary>
+    public async Task<Result<HistorySlice>> MessagesAsync(IRoomStore store, string room)
+    {
+        var after = Access.Clamp(IsBackwards ? 0 : From);
+        if (await store.MessagesAsync(room, after, Last, Limit, IsBackwards).ConfigureAwait(false) is not { } items)
+            return Rejections.DatabaseUnavailable();
+        return Result.Of(new HistorySlice(items, items.Count < Limit ? 0 : items[IsBackwards ? 0 : ^1].Seq, Access.Head));
+    }
+
     /// <summary>The page among the events that were read. Those may be newer than the access, and the user removed since.</summary>
     public HistorySlice SliceOf(IEnumerable<RoomItem> read)
     {

@@ -9,6 +9,9 @@ namespace ActorCluster.Commands;
 /// <param name="Limit">The size of the page.</param>
 internal sealed record HistoryRequest(string Room, long From, bool IsBackwards, long Limit) : Request<HistorySlice>(Room)
 {
+    /// <summary>Other events are left out, and do not count against the limit.</summary>
+    public bool OnlyMessages { get; init; }
+
     public override Rejection? Validate(Caller caller) =>
         From < 0 ? Rejection.OutOfRange(IsBackwards ? "before" : "after", "A sequence number is not negative.")
         : Rejections.UnlessLimit(Limit, caller.IsTrusted ? 1_000 : 100, "history");
@@ -18,6 +21,7 @@ internal sealed record HistoryRequest(string Room, long From, bool IsBackwards, 
         var (access, denied) = await new AccessRequest(Room!) { AlsoAfterTheEnd = true }.HandleAsync(context).ConfigureAwait(false);
         if (denied is not null) return denied;
         var range = new HistoryRange(access, From, IsBackwards, (int)Limit);
+        if (OnlyMessages) return await range.MessagesAsync(context.Host.Store, Room!).ConfigureAwait(false);
         return await context.Host.Store.ReadAsync(Room!, range.After, range.Limit).ConfigureAwait(false) is { } read
             ? Result.Of(range.SliceOf(read))
             : Rejections.DatabaseUnavailable();

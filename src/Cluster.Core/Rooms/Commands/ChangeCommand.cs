@@ -23,6 +23,9 @@ internal abstract record ChangedEvent(string User, long Of) : RoomEvent(User)
     /// <summary>The message's former text is gone, and so is its fingerprint, from which a short text could be guessed.</summary>
     public bool RemovesText => this is EditedEvent or DeletedEvent;
 
+    /// <summary>If the message is open, it is so no more.</summary>
+    public bool EndsStream => this is EditedEvent { Stream: not StreamState.None } or DeletedEvent;
+
     /// <summary>Returns the message after the change. Applying it twice changes nothing more.</summary>
     /// <param name="message">The message before the change.</param>
     /// <param name="seq">The sequence number of this event.</param>

@@ -4,7 +4,7 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Replaces the text of the user's own message.</summary>
+/// <summary>Replaces the text of the user's own message, or as the empty user that of a system message.</summary>
 internal sealed record EditCommand(string User, long Of, string Text) : ChangeCommand(User, Of)
 {
     /// <summary>Replaces the message's data; empty keeps it.</summary>
@@ -12,7 +12,7 @@ internal sealed record EditCommand(string User, long Of, string Text) : ChangeCo
 
     public override uint Mark => MarkOf("edit", Text, Data, Of);
 
-    public override string? Capability => Data.Length > 0 ? CustomData.Capability : null;
+    public override string? Capability => User.Length == 0 ? StreamCodec.Capability : Data.Length > 0 ? CustomData.Capability : null;
 
     public override int TextLength => Text.Length + Data.Length;
 
@@ -31,6 +31,9 @@ internal sealed record EditedEvent(string User, long Of, string? Text) : Changed
     /// <summary>The message's data from here on; empty if it has none, or if <see cref="Text"/> is null.</summary>
     public string Data { get; init; } = "";
 
+    /// <summary>How the message has ended, if it was open until now.</summary>
+    public StreamState Stream { get; init; }
+
     public override string Kind => "edited";
 
     public override int TextLength => (Text?.Length ?? 0) + Data.Length;
@@ -41,10 +44,13 @@ internal sealed record EditedEvent(string User, long Of, string? Text) : Changed
     public EditedEvent WithContentOf(RoomEvent? message, long seq) =>
         message is SaidEvent { IsDeleted: false } said && said.EditedBy == seq ? this with { Text = said.Text, Data = said.Data } : this;
 
-    public override SaidEvent Apply(SaidEvent message, long seq) =>
-        Text is null || message.IsDeleted || message.EditedBy > seq ? message : message with { Text = Text, Data = Data, EditedBy = seq };
+    public override SaidEvent Apply(SaidEvent message, long seq)
+    {
+        if (EndsStream && message.Stream == StreamState.Open) message = message with { Stream = Stream, EndedBy = seq };
+        return Text is null || message.IsDeleted || message.EditedBy > seq ? message : message with { Text = Text, Data = Data, EditedBy = seq };
+    }
 
-    public override EventFacts Describe() => new(RoomEntryKind.Edited) { Of = Of, Text = Text, Data = Data };
+    public override EventFacts Describe() => new(RoomEntryKind.Edited) { Of = Of, Text = Text, Data = Data, Stream = Stream };
 }
 
 internal sealed class EditCodec : IRoomCodec
@@ -57,7 +63,9 @@ internal sealed class EditCodec : IRoomCodec
             wire => new(wire.User, wire.Of, wire.Text) { Data = wire.Data });
         codecs.Event<EditedEvent>(
             RoomWire.Edited,
-            edited => edited.Text is null ? new() { Of = edited.Of } : new() { Of = edited.Of, Text = edited.Text, Data = edited.Data },
-            wire => new(wire.User, wire.Of, wire.HasText ? wire.Text : null) { Data = wire.Data });
+            edited => edited.Text is null
+                ? new() { Of = edited.Of, Stream = (int)edited.Stream }
+                : new() { Of = edited.Of, Stream = (int)edited.Stream, Text = edited.Text, Data = edited.Data },
+            wire => new(wire.User, wire.Of, wire.HasText ? wire.Text : null) { Data = wire.Data, Stream = (StreamState)wire.Stream });
     }
 }

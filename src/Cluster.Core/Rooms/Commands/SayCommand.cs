@@ -22,11 +22,15 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     /// <summary>As <see cref="CustomData"/> keeps it.</summary>
     public string Data { get; init; } = "";
 
+    /// <summary>The message stays open, and the text is only its beginning.</summary>
+    public bool IsStreamed { get; init; }
+
     public bool IsSystem => User.Length == 0;
 
-    public override uint Mark => MarkOf("say", Text, HasData ? $"{string.Concat(Files)}\n{Type}\n{Data}" : string.Concat(Files), Reply);
+    public override uint Mark =>
+        MarkOf(IsStreamed ? "stream" : "say", Text, HasData ? $"{string.Concat(Files)}\n{Type}\n{Data}" : string.Concat(Files), Reply);
 
-    public override string? Capability => HasData || IsSystem ? CustomData.Capability : null;
+    public override string? Capability => IsStreamed ? StreamCodec.Capability : HasData || IsSystem ? CustomData.Capability : null;
 
     public override int TextLength => Text.Length + Type.Length + Data.Length + (Files.Count == 0 ? 0 : Files.Sum(id => id.Length));
 
@@ -35,10 +39,16 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     private bool HasData => Type.Length + Data.Length > 0;
 
     public override Rejection? Validate(RoomKind kind) =>
-        Rejection.UnlessText(Text, "text") ?? CustomData.Validate(Type, Data) ?? (Files.Count == 0 ? null : ValidateFiles(kind));
+        Rejection.UnlessText(Text, "text") ?? CustomData.Validate(Type, Data) ?? (Files.Count == 0 ? null : ValidateFiles(kind))
+        ?? (IsStreamed ? ValidateStream(kind) : null);
 
     /// <summary>The message, once the room has accepted it.</summary>
-    public SaidEvent ToEvent() => new(User, Text) { Reply = Reply, Files = Found, Type = Type, Data = Data };
+    public SaidEvent ToEvent() =>
+        new(User, Text) { Reply = Reply, Files = Found, Type = Type, Data = Data, Stream = IsStreamed ? StreamState.Open : StreamState.None };
+
+    private static Rejection? ValidateStream(RoomKind kind) => RoomTraits.Of(kind) is { HasPlainMessages: true } plain
+        ? Rejection.Invalid("room", $"There are no streamed messages in a {plain.Noun}.")
+        : null;
 
     private Rejection? ValidateFiles(RoomKind kind)
     {
@@ -59,6 +69,12 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
     public long EditedBy { get; init; }
 
     public bool IsDeleted { get; init; }
+
+    /// <summary>While it is open, the text is only its beginning; the rest is in its <see cref="Draft"/>.</summary>
+    public StreamState Stream { get; init; }
+
+    /// <summary>The sequence number of the event that ended its stream; 0 for none.</summary>
+    public long EndedBy { get; init; }
 
     /// <summary>By emoji, the earliest first.</summary>
     public IReadOnlyList<Reaction> Reactions { get; init; } = [];
@@ -87,7 +103,8 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
         Data = Data,
         Reply = Reply,
         IsDeleted = IsDeleted,
-        IsEdited = EditedBy > 0 && !IsDeleted,
+        IsEdited = EditedBy > EndedBy && !IsDeleted,
+        Stream = Stream,
         Files = Files,
         Reactions = Reactions,
     };
@@ -99,10 +116,19 @@ internal sealed class SayCodec : IRoomCodec
     {
         codecs.Command<SayCommand>(
             3, "Say",
-            say => new() { Text = say.Text, Of = say.Reply, Files = { say.Files }, Type = say.Type, Data = say.Data },
+            say => new()
+            {
+                Text = say.Text,
+                Of = say.Reply,
+                Files = { say.Files },
+                Type = say.Type,
+                Data = say.Data,
+                Stream = (int)(say.IsStreamed ? StreamState.Open : StreamState.None),
+            },
             wire => new(wire.User, wire.Text)
             {
                 Reply = wire.Of,
+                IsStreamed = wire.Stream != 0,
                 Files = wire.Files.Count == 0 ? [] : [.. wire.Files],
                 Type = wire.Type,
                 Data = wire.Data,
@@ -113,6 +139,8 @@ internal sealed class SayCodec : IRoomCodec
     private static Wire.RoomEvent Write(SaidEvent said)
     {
         var wire = new Wire.RoomEvent { Of = said.Reply, EditedBy = said.EditedBy, Deleted = said.IsDeleted, Type = said.Type, Data = said.Data };
+        wire.Stream = (int)said.Stream;
+        wire.EndedBy = said.EndedBy;
         if (said.Text.Length > 0) wire.Text = said.Text;
         foreach (var (emoji, users) in said.Reactions)
             wire.Reactions.Add(new Wire.RoomEvent.Types.Reaction { Emoji = emoji, Users = { users } });
@@ -126,6 +154,8 @@ internal sealed class SayCodec : IRoomCodec
         Reply = wire.Of,
         EditedBy = wire.EditedBy,
         IsDeleted = wire.Deleted,
+        Stream = (StreamState)wire.Stream,
+        EndedBy = wire.EndedBy,
         Type = wire.Type,
         Data = wire.Data,
         Reactions = wire.Reactions.Count == 0 ? [] : [.. wire.Reactions.Select(r => new Reaction(r.Emoji, [.. r.Users]))],

@@ -22,6 +22,21 @@ export function reactionsOf(item, context) {
 }
 
 /**
+ * The line is drawn again with each piece, so a click, which needs the same button twice, could get lost.
+ * @param {Item} item An open message.
+ * @param {LineContext} context
+ */
+export function stopOf({ seq, user, reply }, { conversation, words: { t } }) {
+  const { client, room, kind, mayModerate, isReadOnly } = conversation;
+  const isConcerned = [user, reply && conversation.find(reply)?.user].includes(client.user ?? '');
+  if (isReadOnly || !(isConcerned || mayModerate || kind === 'direct')) return null;
+  const stop = () => conversation.attempt(client.stopMessage(room, seq));
+  const node = button(t('Stop'), stop, { part: 'stop', class: 'replies', 'data-key': 'stop' });
+  node.addEventListener('pointerdown', event => event.button === 0 && stop());
+  return node;
+}
+
+/**
  * @param {Item} item
  * @param {LineContext} context
  */
@@ -36,7 +51,7 @@ export function actionsOf(item, context) {
   return element('div', { part: 'actions', class: 'actions', role: 'group', 'aria-label': t('Message actions') },
     ...reactions,
     isChatRoom && place === 'room' && button(t('Reply'), () => context.reply(item), { 'data-key': 'reply' }),
-    isChatRoom && place !== 'pins' && isOwn && button(t('Edit'), () => context.edit(item), { 'data-key': 'edit' }),
+    isChatRoom && place !== 'pins' && isOwn && item.stream !== 'open' && button(t('Edit'), () => context.edit(item), { 'data-key': 'edit' }),
     (isOwn || mayModerate) && confirmed(t('Delete'), t('Confirm delete'), remove),
     isChatRoom && moreButton(t('More'), () => moreActionsOf(item, context)));
 }

@@ -43,8 +43,13 @@ function apply(change, items) {
  * @returns {Item}
  */
 function changed(message, change) {
-  if (change.kind === 'deleted') return { ...message, text: '', deleted: true, reactions: {}, files: [], type: undefined, data: undefined };
-  if (change.kind === 'edited') return { ...message, text: change.text ?? message.text, data: change.data ?? message.data, edited: true };
+  if (change.kind === 'deleted') {
+    return { ...message, text: '', deleted: true, reactions: {}, files: [], type: undefined, data: undefined, stream: undefined };
+  }
+  if (change.kind === 'edited') {
+    const state = change.stream ? { stream: change.stream } : { edited: true };
+    return { ...message, text: change.text ?? message.text, data: change.data ?? message.data, ...state };
+  }
   const reactions = new Map(Object.entries(message.reactions ?? {})); // An "emoji" may be any short text, such as __proto__.
   const emoji = change.text ?? '';
   const users = (reactions.get(emoji) ?? []).filter(user => user !== change.user);

@@ -38,6 +38,7 @@ export class Connection {
       listener.items(items);
     };
     client.onSkipped = client.onRewound = (key, after) => key === room && conversation.restart(after);
+    client.onGrowth = key => key === room && conversation.changed();
     client.onTyping = (key, user) => key === room && conversation.showTyping(user);
     client.onRead = position => {
       if (position.room !== room) return;

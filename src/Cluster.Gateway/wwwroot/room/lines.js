@@ -1,6 +1,6 @@
 // Draws the lines of a room's messages, and of the user's pending and rejected ones.
 
-import { actionsOf, reactionsOf } from './actions.js';
+import { actionsOf, reactionsOf, stopOf } from './actions.js';
 import { attachmentsOf } from './attachments.js';
 import { button, element, isolated } from './dom.js';
 import { mentionsUser } from './mentions.js';
@@ -50,16 +50,19 @@ export function messageLine(item, { continues, isPinned, replies }, context) {
     item.reply && place !== 'thread' ? quoteOf(item.reply, context) : null,
     item.deleted ? element('i', { class: 'note' }, t('This message was deleted.')) : contentOf(item, context),
     item.edited && !item.deleted && element('span', { class: 'note' }, ` ${t('(edited)')}`),
+    endOf(item, context),
     item.files?.length && !item.deleted ? attachmentsOf(item.files, context) : null);
   const line = element('li', { part: 'message', class: `message ${style}`, tabindex: '-1', 'data-seq': `${item.seq}` },
     ...headOf(item, isPinned, context),
     bubble,
+    item.stream === 'open' && stopOf(item, context),
     !item.deleted && reactionsOf(item, context),
     replies && button(replies, () => context.openThread(item.seq), { part: 'replies', class: 'replies', 'data-key': 'replies' }),
     place === 'pins' && button(t('Show in the room'), () => context.reveal(item.seq), { class: 'replies' }),
     !item.deleted && actionsOf(item, context));
   line.classList.toggle('continues', continues);
   line.classList.toggle('mention', isMention);
+  if (item.stream === 'open') line.ariaBusy = 'true';
   return line;
 }
 
@@ -106,6 +109,17 @@ function headOf({ user, at }, isPinned, { conversation: { profiles }, words: { t
   return [avatar, element('div', { class: 'head' },
     isolated(name, { part: 'author', class: 'author', title: user }), ' ', element('time', attributes, formats.time.format(at)),
     isPinned && element('span', { part: 'pinned' }, ` · ${t('Pinned')}`))];
+}
+
+/**
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+function endOf({ stream }, { words: { t } }) {
+  const note = (/** @type {string} */ text) => element('span', { part: 'stream', class: 'note' }, ` ${text}`);
+  if (stream === 'open') return note(t('(writing…)'));
+  if (stream === 'stopped') return note(t('(stopped)'));
+  return stream === 'interrupted' && note(t('(interrupted)'));
 }
 
 /**

@@ -83,9 +83,10 @@ function itemRow(item, surroundings, context) {
   const quoted = item.reply ? conversation.find(item.reply) : undefined;
   const names = [item.user, item.whom, quoted?.user].map(user => user && profiles.nameOf(user));
   if (item.kind !== 'message') return { key: item.seq, inputs: [item, ...names], draw: () => eventLine(item, context) };
+  const soFar = item.stream === 'open' ? conversation.client.textSoFar(conversation.room, item.seq) : undefined;
   const inputs = [
-    item, quoted, ...Object.values(surroundings), ...names, mayModerate, isReadOnly, context.renderMessage,
+    item, soFar, quoted, ...Object.values(surroundings), ...names, mayModerate, isReadOnly, context.renderMessage,
     profiles.cached(item.user).avatarUrl, hasAtSign(item.text ?? '') && profiles.version,
   ];
-  return { key: item.seq, inputs, draw: () => messageLine(item, surroundings, context) };
+  return { key: item.seq, inputs, draw: () => messageLine(soFar === undefined ? item : { ...item, text: soFar }, surroundings, context) };
 }

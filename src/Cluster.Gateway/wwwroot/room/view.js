@@ -154,7 +154,8 @@ export class View {
   /** @param {import('../actor-cluster-client.js').Item[]} items */
   #announce(items) {
     const conversation = this.#conversation;
-    const messages = items.filter(item => item.kind === 'message' && item.user !== conversation?.client.user);
+    const isWhole = (/** @type {typeof items[0]} */ item) => (item.stream ? item.stream !== 'open' : item.kind === 'message');
+    const messages = items.filter(item => isWhole(item) && item.user !== conversation?.client.user);
     for (const { user, text } of messages.slice(-ANNOUNCED_MAX)) {
       const name = isolated(conversation?.profiles.nameOf(user) ?? user);
       this.#announcements.append(element('p', {}, name, ': ', unformatted(text ?? '', this.#options.hasMarkdown)));

@@ -8,11 +8,18 @@ public sealed class NodeOptions
 {
     /// <summary>
     /// Unique name, 1 to 64 letters, digits, '-', '_' and '.', the first a letter or digit; the machine's name by default.
+    /// With <c>WithClusterNode</c>, a '*' at its end becomes eight characters that differ in each process.
     /// </summary>
     public string Name { get; set; } = Environment.MachineName;
 
     /// <summary><c>host:port</c> at which other nodes reach this one; port 0 takes a free one.</summary>
     public string Link { get; set; } = "127.0.0.1:0";
+
+    /// <summary>
+    /// <c>host:port</c> on which this node listens, if that is not <see cref="Link"/>: <c>0.0.0.0:8091</c> in a container whose port
+    /// is mapped, for example. Empty by default.
+    /// </summary>
+    public string Bind { get; set; } = "";
 
     /// <summary>
     /// The URL at which clients reach this node. If it is empty, a node with a gateway takes the first address that its web server

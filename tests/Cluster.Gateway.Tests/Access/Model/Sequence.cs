@@ -25,6 +25,7 @@ internal sealed class Sequence
         Time = new TimeSteps(Scene, _streams, queries);
         IEnumerable<Step> all =
             [.. _rooms.All, .. _messages.All, .. _conferences.All, .. _streams.All, .. queries.All, .. userData.All];
+        all = all.Concat(new DraftSteps(Scene).All);
         if (HasPolicy) all = all.Concat(_policy.All);
         _steps = [.. all.SelectMany(step => Enumerable.Repeat(step, step.Weight * dice.Of(0, 1, 1, 1, 3)))];
     }

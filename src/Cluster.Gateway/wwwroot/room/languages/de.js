@@ -1,6 +1,10 @@
 // The room view's texts in German.
 
 export default {
+  '(writing…)': '(schreibt …)',
+  '(stopped)': '(angehalten)',
+  '(interrupted)': '(unterbrochen)',
+  'Stop': 'Anhalten',
   '(edited)': '(bearbeitet)',
   'A message can have at most {count} files.': 'Eine Nachricht kann höchstens {count} Dateien enthalten.',
   'Another user has signed in.': 'Ein anderer Benutzer hat sich angemeldet.',
@@ -69,6 +73,7 @@ export default {
   'error Ended': 'Die Konferenz ist beendet.',
   'error FileTooLarge': 'Die Datei ist größer, als dieser Server erlaubt.',
   'error LastOwner': 'Ein Eigentümer muss bleiben. Ernennen Sie zuerst einen weiteren.',
+  'error StillOpen': 'Die Nachricht wird noch geschrieben.',
   'error NoSuchFile': 'Diese Datei gibt es nicht, oder sie ist nicht für Sie.',
   'error NoSuchMessage': 'Diese Nachricht gibt es nicht, oder sie wurde gelöscht.',
   'error NobodyThere': 'Niemand mit diesem Namen ist hier oder wartet.',

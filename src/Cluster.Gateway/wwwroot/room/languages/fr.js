@@ -1,6 +1,10 @@
 // The room view's texts in French.
 
 export default {
+  '(writing…)': '(en cours…)',
+  '(stopped)': '(arrêté)',
+  '(interrupted)': '(interrompu)',
+  'Stop': 'Arrêter',
   '(edited)': '(modifié)',
   'A message can have at most {count} files.': 'Un message contient au plus {count} fichiers.',
   'Another user has signed in.': 'Un autre utilisateur s’est connecté.',
@@ -70,6 +74,7 @@ export default {
   'error Ended': 'La conférence est terminée.',
   'error FileTooLarge': 'Le fichier dépasse la taille autorisée par ce serveur.',
   'error LastOwner': 'Il doit rester un propriétaire. Nommez-en d’abord un autre.',
+  'error StillOpen': 'Le message est encore en cours d’écriture.',
   'error NoSuchFile': 'Ce fichier n’existe pas ou ne vous est pas destiné.',
   'error NoSuchMessage': 'Ce message n’existe pas ou a été supprimé.',
   'error NobodyThere': 'Personne de ce nom n’est présent ni en attente.',

@@ -1,6 +1,10 @@
 // The room view's texts in Japanese.
 
 export default {
+  '(writing…)': '(作成中…)',
+  '(stopped)': '(停止済み)',
+  '(interrupted)': '(中断)',
+  'Stop': '停止',
   '(edited)': '（編集済み）',
   'A message can have at most {count} files.': '1件のメッセージに添付できるファイルは{count}個までです。',
   'Another user has signed in.': '別のユーザーがサインインしました。',
@@ -68,6 +72,7 @@ export default {
   'error Ended': '会議は終了しました。',
   'error FileTooLarge': 'ファイルがこのサーバーの上限サイズを超えています。',
   'error LastOwner': 'オーナーが1人は必要です。先に別の人をオーナーにしてください。',
+  'error StillOpen': 'メッセージはまだ作成中です。',
   'error NoSuchFile': 'ファイルが存在しないか、アクセス権がありません。',
   'error NoSuchMessage': 'メッセージが存在しないか、削除されています。',
   'error NobodyThere': 'その名前の人は参加も待機もしていません。',

@@ -11,6 +11,7 @@ namespace ActorCluster.Gateway.Tests.Access.Model;
 internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long after)
 {
     private readonly Dictionary<string, int> _typings = [];
+    private readonly Dictionary<long, string> _drafts = [];
     private long _position = after;
     private long? _last;
     private long? _skippedTo;
@@ -55,6 +56,7 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
         AwaitsRewind ? "rewind"
         : Due is { } due ? $"#{due.Seq} {due.Kind}"
         : EndCode is { } code ? $"left {code}"
+        : Room.From(Stay?.From ?? 1).FirstOrDefault(IsBehind) is { } open ? $"the text so far of #{open.Seq}"
         : AwaitedTypist is null ? null : "typing";
 
     /// <summary>Waits for all that is due.</summary>
@@ -91,6 +93,9 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
                 if (_typings[typist] > typing.Allowed(Room, typist, User))
                     findings.Add(Violation.Forbidden, Where, $"{User} sees {typist} typing");
                 break;
+            case "grow":
+                CheckGrowth(signal, findings);
+                break;
             case "skip":
                 _skippedTo = (long?)signal.Data["after"];
                 break;
@@ -112,6 +117,19 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
                 findings.Add(Violation.Differing, Where, $"the model does not know {signal}");
                 break;
         }
+    }
+
+    private bool IsBehind(Entry entry) => entry is { Draft: not null, Pieces: > 0 } && _drafts.GetValueOrDefault(entry.Seq) != entry.Draft;
+
+    private void CheckGrowth(Signal signal, Findings findings)
+    {
+        var of = (long)signal.Data["of"]!;
+        var text = _drafts[of] = (signal.Data["replace"] is null ? _drafts.GetValueOrDefault(of) : "") + signal.Data["text"];
+        var message = Room.Log.ElementAtOrDefault((int)of - 1);
+        if (Stay is null || of < Stay.From || of > _position || _position >= Stay.End?.Seq)
+            findings.Diverge(Violation.Forbidden, Where, $"{User} got {signal}");
+        else if (message is { IsMessage: true } && !(message.Draft ?? message.Text).StartsWith(text, StringComparison.Ordinal))
+            findings.Add(Violation.Differing, Where, $"{User} has {text} of #{of}");
     }
 
     /// <summary>Such events come in a digest, which waits for a later item or for its time.</summary>

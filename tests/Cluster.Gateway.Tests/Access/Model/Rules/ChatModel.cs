@@ -67,16 +67,19 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
     {
         var isAdmin = call.IsAdmin && Exists;
         var overrules = isAdmin && (call.Name is "delete" or "setData" || (call.Name == "react" && call.Flag("off")));
-        var needsNoMembership = overrules || call.User.Length == 0 || (isAdmin && call.Name is "pinMessage" or "unpinMessage");
+        var needsNoMembership = overrules || call.User.Length == 0 || (isAdmin && call.Name is "pinMessage" or "unpinMessage" or "stopMessage");
         if (!Exists || !(needsNoMembership || Stays.ContainsKey(call.User))) return "NotInRoom";
         if (IsClosed && call.Name != "delete" && !overrules) return "Closed";
         if (call.Name == "say") return HasFiles(call) ? Post(call) : "NoSuchFile";
         if (call.Name == "setData") return isAdmin || Curates(call.User) ? SetData(call) : "NotAllowed";
+        if (call.Name == "append") return Append(call);
         if (Message(call.Number("seq"), FirstChangeable(call.User)) is not { } message) return "NoSuchMessage";
         var isOwn = message.User == call.User;
         return call.Name switch
         {
-            "edit" when isOwn => Edit(call, message),
+            "edit" when isOwn => message.Draft is null ? Edit(call, message) : "StillOpen",
+            "stopMessage" when isOwn || isAdmin || Curates(call.User) || AskedIn(message, call.User) =>
+                message.Draft is null ? Outcome.Unchanged : End(message),
             "delete" when isOwn || isAdmin || Moderates(call.User) => Delete(message, call.User),
             "react" => React(call, message),
             "pinMessage" when isAdmin || Curates(call.User) => Pinned.Add(message) ? Add("pinned", call.User) : Outcome.Unchanged,
@@ -113,6 +116,27 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
         message.LastEdit = Add("edited", call.User);
         message.LastEdit.Of = message;
         return message.LastEdit;
+    }
+
+    private bool AskedIn(Entry answer, string user) => From(1).Any(entry => entry.Seq == answer.Reply && entry.Kind == "message" && entry.User == user);
+
+    private Outcome Append(Call call)
+    {
+        if (Message(call.Number("seq")) is not { Draft: not null } message) return "NotOpen";
+        if (message.User != call.User) return "NotAllowed";
+        if (call.Number("piece") > message.Pieces + 1) return "WrongPiece";
+        if (call.Number("piece") <= message.Pieces) return Outcome.Done;
+        message.Pieces++;
+        message.Draft += call.Text("text");
+        if (call.Flag("last")) End(message);
+        return Outcome.Done;
+    }
+
+    private Entry End(Entry message)
+    {
+        var end = Edit(new Call(message.User, "edit") { Fields = { ["text"] = message.Draft } }, message);
+        message.Draft = null;
+        return end;
     }
 
     private Outcome React(Call call, Entry message)

@@ -36,6 +36,11 @@ internal sealed class Entry(long seq, string kind, string user)
 
     public Entry? LastEdit { get; set; }
 
+    /// <summary>The text so far of a streamed message that is open; else null.</summary>
+    public string? Draft { get; set; }
+
+    public long Pieces { get; set; }
+
     public bool IsDeleted { get; private set; }
 
     /// <summary>It is by a former owner of its user's id.</summary>
@@ -52,6 +57,7 @@ internal sealed class Entry(long seq, string kind, string user)
     {
         FormerContent.AddRange(Content);
         Text = Data = "";
+        Draft = null;
         Files.Clear();
         Reactions.Clear();
         IsDeleted = true;

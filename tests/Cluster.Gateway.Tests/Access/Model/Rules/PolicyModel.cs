@@ -52,7 +52,7 @@ internal sealed class PolicyModel
         "join" when !room.Exists && room.Kind is "room" or "conference" => ["Join", "Read", "Create"],
         "join" => ["Join", "Read"],
         "say" when !room.Exists && room.Kind == "direct" => ["Speak", "Join"],
-        "say" or "edit" or "react" or "typing" or "attach" => ["Speak"],
+        "say" or "append" or "stopMessage" or "edit" or "react" or "typing" or "attach" => ["Speak"],
         "setData" => ["Speak", "Moderate"],
         "do" when call.Act == "invite" => ["Invite"],
         "do" when call.Act is "unmute" or "hand" or "send" || (call.Act is "mute" or "unhand" && call.Whom == call.User) => [],

@@ -88,6 +88,7 @@ internal abstract class RoomModel(string kind, string name)
         var message = Add("message", say.User);
         message.Text = say.Text("text");
         message.Data = say.Text("data");
+        message.Draft = say.Flag("streamed") ? message.Text : null;
         message.Reply = say.Number("reply") ?? 0;
         return message;
     }

@@ -30,11 +30,11 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
 
     public static JsonArray ArrayOf(IEnumerable<string> texts) => new([.. texts.Select(text => JsonValue.Create(text))]);
 
-    public static bool Carries(Call call) => call.Room is ConferenceModel
+    public static bool Carries(Call call) => !call.Flag("streamed") && (call.Room is ConferenceModel
         ? call.Name is "join" or "leave" or "say" or "delete" or "do"
         : call.Name is "create" or "join" or "leave" or "say" or "edit" or "delete" or "react" or "pinMessage" or "unpinMessage"
             or "do" or "setData" or "block" or "read" or "rooms" or "search" or "mentions" or "blocked" or "directory"
-            or "history" or "pinnedMessages" or "members" || call is { Name: "info", Room.Exists: true };
+            or "history" or "pinnedMessages" or "members" or "stopMessage" || call is { Name: "info", Room.Exists: true });
 
     public async Task<Answer> SendAsync(Call call)
     {
@@ -164,6 +164,7 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
             "edit" => Rooms.EditAsync(room, user, seq, call.Text("text")),
             "delete" => Rooms.DeleteAsync(room, user, seq),
             "react" => Rooms.ReactAsync(room, user, seq, call.Text("text"), call.Flag("off")),
+            "stopMessage" => Rooms.StopMessageAsync(room, user, seq),
             "pinMessage" => Rooms.PinMessageAsync(room, user, seq),
             "unpinMessage" => Rooms.UnpinMessageAsync(room, user, seq),
             "do" => Rooms.DoAsync(

@@ -47,6 +47,8 @@ internal sealed class HttpTransport(ModelNode node, string token) : ITransport
         "leave" => "DELETE ~/members/me",
         "history" => "GET ~/messages",
         "say" => "POST ~/messages",
+        "append" => "POST ~/messages/{seq}/pieces",
+        "stopMessage" => "POST ~/messages/{seq}/stop",
         "edit" => "PATCH ~/messages/{seq}",
         "delete" => "DELETE ~/messages/{seq}",
         "react" => $"{(call.Flag("off") ? "DELETE" : "PUT")} ~/messages/{{seq}}/reactions/{{text}}",

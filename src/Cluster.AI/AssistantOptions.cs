@@ -1,0 +1,52 @@
+using Microsoft.Extensions.AI;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorCluster.AI;
+
+/// <summary>How an assistant answers. Give it the same options on every node.</summary>
+public sealed class AssistantOptions
+{
+    /// <summary>Finds the model among the services of one answer. By default it is the registered <see cref="IChatClient"/>.</summary>
+    public Func<IServiceProvider, IChatClient> Client { get; set; } = static services => services.GetRequiredService<IChatClient>();
+
+    /// <summary>The system prompt; empty for none.</summary>
+    public string Instructions { get; set; } = "";
+
+    /// <summary>The model, temperature, tools and so on. Each call gets a copy.</summary>
+    public ChatOptions? Chat { get; set; }
+
+    /// <summary>How many messages the model gets at most, the question included: 1 to 1,000; 30 by default.</summary>
+    public int ContextMessages { get; set; } = 30;
+
+    /// <summary>How many characters they have at most; 32,000 by default. The question is always sent.</summary>
+    public int ContextCharacters { get; set; } = 32_000;
+
+    /// <summary>How many questions of one room are answered, at once and in each minute: 1 to 10,000; 20 by default.</summary>
+    public int AnswersPerMinute { get; set; } = 20;
+
+    /// <summary>How often the model is called while it fails before its first word: 1 to 5; 3 by default.</summary>
+    public int Calls { get; set; } = 3;
+
+    /// <summary>How long the model may send nothing: 10 ms to 90 s; 60 s by default.</summary>
+    public TimeSpan Silence { get; set; } = TimeSpan.FromSeconds(60);
+
+    /// <summary>How long one answer may take: 10 ms to 1 hour; 10 minutes by default.</summary>
+    public TimeSpan Timeout { get; set; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>
+    /// An answer without a <see cref="ChatResponseUpdate.FinishReason"/> counts as interrupted, since a connection that ends early
+    /// shows nothing else. True by default; turn it off for a client that never gives one.
+    /// </summary>
+    public bool NeedsFinishReason { get; set; } = true;
+
+    internal IEnumerable<string> Faults()
+    {
+        var shortest = TimeSpan.FromMilliseconds(10);
+        if (ContextMessages is < 1 or > 1_000) yield return $"ContextMessages is {ContextMessages}; give 1 to 1,000.";
+        if (ContextCharacters < 0) yield return $"ContextCharacters is {ContextCharacters}; give 0 or more.";
+        if (AnswersPerMinute is < 1 or > 10_000) yield return $"AnswersPerMinute is {AnswersPerMinute}; give 1 to 10,000.";
+        if (Calls is < 1 or > 5) yield return $"Calls is {Calls}; give 1 to 5.";
+        if (Silence < shortest || Silence > TimeSpan.FromSeconds(90)) yield return $"Silence is {Silence}; give 10 ms to 90 s.";
+        if (Timeout < shortest || Timeout > TimeSpan.FromHours(1)) yield return $"Timeout is {Timeout}; give 10 ms to 1 hour.";
+    }
+}

@@ -1,0 +1,105 @@
+using ActorCluster.AI;
+using ActorCluster.ChatRooms;
+using ActorCluster.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Assistants;
+
+public sealed class AssistantTests(ITestOutputHelper output)
+{
+    [Fact]
+    public async Task It_answers_mentions_and_direct_messages_from_what_the_asker_may_read_and_never_another_assistant()
+    {
+        using var model = new ScriptedModel(reply => reply.SendAsync("<b>Ask</b> @sage", "stop"));
+        await using var net = NetOf(model, options => options.Instructions = "Be brief.");
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+        var room = RoomName.Private("plans");
+        await rooms.CreateAsync(room, "ann");
+        foreach (var user in (string[])["helper", "sage"]) await rooms.DoAsync(room, "ann", RoomAct.Invite, user);
+        await TestCluster.UntilAsync("both accept", () => rooms.MembersAsync(room), members => members.Count == 3);
+        await rooms.SayAsync(room, "ann", "the salaries, `@helper`");
+        await rooms.DoAsync(room, "ann", RoomAct.Invite, "bob");
+        await rooms.JoinAsync(room, "bob");
+        await rooms.SayAsync(room, "ann", "welcome");
+
+        var answer = await AskAsync(rooms, room, "bob", "What is new, @HELPER?");
+        await AskAsync(rooms, RoomName.Direct("eve", "helper"), "eve", "first");
+        await AskAsync(rooms, RoomName.Direct("eve", "helper"), "eve", "second");
+
+        Assert.Equal(("helper", "<b>Ask</b> @sage", StreamState.Complete), (answer.User, answer.Text, answer.Stream));
+        Assert.Equal(
+            [
+                ["system: Be brief.", "user: ann: welcome", "user: bob: What is new, @HELPER?"],
+                ["system: Be brief.", "user: first"],
+                ["system: Be brief.", "user: first", "assistant: <b>Ask</b> @sage", "user: second"],
+            ],
+            model.Prompts);
+    }
+
+    [Fact]
+    public async Task A_model_that_misbehaves_leaves_an_interrupted_message_after_a_bounded_number_of_calls()
+    {
+        using var model = new ScriptedModel(async reply =>
+        {
+            if (reply is { Question: "user: 429" } or { Question: "user: 429 once", Number: 1 })
+            {
+                reply.Response.StatusCode = 429;
+                return;
+            }
+
+            await reply.SendAsync("begun", reply.Question switch { "user: 429 once" => "stop", "user: length" => "length", _ => null });
+            if (reply.Question == "user: stall") await new TaskCompletionSource().Task;
+            while (reply.Question == "user: endless") await reply.SendAsync(new string('x', 1_000));
+        });
+        await using var net = NetOf(model, options => (options.Calls, options.Silence) = (2, TimeSpan.FromSeconds(4)));
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+        string[] questions = ["429 once", "429", "early", "length", "stall", "endless"];
+
+        var answers = await Task.WhenAll(questions.Select(text => AskAsync(rooms, RoomName.Direct(text, "helper"), text, text)));
+
+        Assert.Equal(
+            ["Complete 5 2", "Interrupted 0 2", "Interrupted 5 1", "Interrupted 5 1", "Interrupted 5 1", "Interrupted 32000 1"],
+            answers.Zip(questions, (answer, text) => $"{answer.Stream} {answer.Text.Length} {model.Prompts.Count(prompt => prompt[^1] == $"user: {text}")}"));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    [Trait(Needs.Name, Needs.Time)]
+    public async Task Another_node_finishes_the_answer_when_its_node_ends(bool crashes)
+    {
+        using var model = new ScriptedModel(async reply =>
+        {
+            await reply.SendAsync($"call {reply.Number}", reply.Number == 1 ? null : "stop");
+            if (reply.Number == 1) await new TaskCompletionSource().Task;
+        });
+        await using var net = NetOf(model, _ => { });
+        var first = (await net.StartInOrderAsync("one"))[0];
+        var room = RoomName.Direct("ann", "helper");
+        var seq = (await first.Rooms.SayAsync(room, "ann", "hello")).Seq + 1;
+        await TestCluster.UntilAsync("it has begun", () => !model.Prompts.IsEmpty);
+        var rooms = (await net.StartInOrderAsync("two"))[0].Rooms;
+        await rooms.WatchMessageAsync(room, seq).FirstAsync(entry => entry.Text == "call 1").AsTask().WaitAsync(TestCluster.Patience);
+        var watching = rooms.WatchMessageAsync(room, seq).LastAsync().AsTask();
+
+        await (crashes ? first.CrashAsync() : first.StopAsync());
+
+        var answer = await watching.WaitAsync(TestCluster.Patience);
+        Assert.Equal(("call 2", StreamState.Complete), (answer.Text, answer.Stream));
+        Assert.Equal(2, (await rooms.MessagesAsync(room)).Count);
+    }
+
+    private static async Task<RoomEntry> AskAsync(IChatRooms rooms, string room, string user, string text)
+    {
+        var asked = (await rooms.SayAsync(room, user, text)).Seq;
+        var answer = await rooms.ListenAsync(room, asked).FirstAsync(entry => entry.Of == asked).AsTask().WaitAsync(TestCluster.Patience);
+        return await rooms.WatchMessageAsync(room, answer.Seq).LastAsync().AsTask().WaitAsync(TestCluster.Patience);
+    }
+
+    private TestNet NetOf(ScriptedModel model, Action<AssistantOptions> configure) => new(output)
+    {
+        Services = (_, services) => services.AddSingleton(model.NewClient()),
+        With = akka => akka.WithAssistant("helper", configure).WithAssistant("sage"),
+    };
+}

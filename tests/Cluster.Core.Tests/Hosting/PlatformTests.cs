@@ -1,0 +1,61 @@
+using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
+using ActorCluster.Tests.Shared;
+using Akka.Hosting;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Hosting;
+
+public sealed class PlatformTests(ITestOutputHelper output)
+{
+    [Theory]
+    [InlineData("Data Source=chat.db", "", "Data Source=chat.db|")]
+    [InlineData(" Host=db;Database=chat", "", "|Host=db;Database=chat")]
+    [InlineData("postgres://chat@db/chat", "", "|postgres://chat@db/chat")]
+    [InlineData("Host=db;Database=chat", "own.db", "own.db|")]
+    public void A_replica_has_a_name_of_its_own_and_the_connection_string(string connection, string sqlite, string store)
+    {
+        var options = OptionsOf($"ConnectionStrings:actorcluster={connection}", $"Cluster:Store:Sqlite={sqlite}");
+
+        Assert.Equal(store, $"{options.Store.Sqlite}|{options.Store.Postgres}");
+        Assert.Matches("-[0-9a-f]{8}$", options.Node.Name);
+    }
+
+    [Theory]
+    [InlineData("Cluster:Node:Zone=a", "Set ConnectionStrings:actorcluster")]
+    [InlineData("Cluster:Node:Bind=8091", "Cluster:Node:Bind is '8091'")]
+    public void A_mistake_is_named(string setting, string message) => Assert.Contains(
+        message,
+        Assert.Throws<ClusterStartException>(() => OptionsOf(setting, setting.Contains("Bind", StringComparison.Ordinal) ? "Cluster:Store:Sqlite=a.db" : "a=b")).Message,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public async Task A_node_is_reached_through_a_mapped_port_and_is_unhealthy_without_its_database()
+    {
+        var bound = TestPorts.Next();
+        using var mapping = new TcpRelay(bound);
+        await using var net = new TestNet(output)
+        {
+            Settings = (name, options) => options.Node.Bind = name == "mapped" ? $"127.0.0.1:{bound}" : "",
+            Services = (_, services) => services.AddHealthChecks().AddClusterNode(),
+        };
+        var mapped = net.Start("mapped", port: mapping.Port);
+        await TestCluster.ServeAsync(mapped);
+        await TestCluster.ServeAsync(mapped, net.Start("other"));
+        var health = mapped.Get<HealthCheckService>();
+
+        await TestCluster.UntilAsync("it is healthy", () => health.CheckHealthAsync(), report => report.Entries["actorcluster"].Status == HealthStatus.Healthy);
+        mapped.CutStore();
+        await TestCluster.UntilAsync("it is not", () => health.CheckHealthAsync(), report => report.Entries["actorcluster"].Status == HealthStatus.Unhealthy);
+    }
+
+    private static ClusterOptions OptionsOf(params string[] settings)
+    {
+        var configuration = new ConfigurationBuilder().AddCommandLine([.. settings, "Cluster:Secret=only for tests"]).Build();
+        var akka = new AkkaConfigurationBuilder(new ServiceCollection(), "chat").WithClusterReplica(configuration);
+        return ClusterNode.Of(akka).Get<OptionsFeature>().Options;
+    }
+}
