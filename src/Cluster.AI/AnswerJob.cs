@@ -28,6 +28,7 @@ internal sealed partial class AnswerJob(AkkaConfigurationBuilder akka, IChatRoom
         {
             var options = new StreamOptions { ReplyTo = seq, Once = run.Id, Attempt = run.Attempt };
             var answer = await rooms.StreamAsync(room, user, pieces, options, stop).ConfigureAwait(false);
+            if (answer.Refusal == RoomRefusal.TooManyOpen) throw new InvalidOperationException("The room has too many open messages.");
             return answer.Refusal == RoomRefusal.None ? $"{answer.State}" : $"{answer.State}: {answer.Refusal}";
         }
         catch (ModelException failure)

@@ -144,7 +144,7 @@ public static class ErrorCodes
     /// <summary>A piece of a streamed message does not follow the last one.</summary>
     public const string WrongPiece = "WrongPiece";
 
-    /// <summary>The room has 256 open messages.</summary>
+    /// <summary>The room has 256 open messages, or 200 of this user.</summary>
     public const string TooManyOpen = "TooManyOpen";
 
     /// <summary>The sign-in has expired.</summary>

@@ -132,8 +132,8 @@ from_projects() {
 use_own_cache() { export RestorePackagesPath=$work/cache RestoreFallbackFolders=$work/installed NuGetAudit=false; }
 from_template() { # options
   use_own_cache
-  dotnet new install "$work"/feed/ActorCluster.Templates.*.nupkg --debug:custom-hive hive &&
-    dotnet new actorcluster -o My.Chat --feed "$work/feed" "$@" --debug:custom-hive hive && reserve_ports
+  dotnet new install "$work"/feed/ActorCluster.Templates.*.nupkg --debug:custom-hive "$PWD/hive" &&
+    dotnet new actorcluster -o My.Chat --feed "$work/feed" "$@" --debug:custom-hive "$PWD/hive" && reserve_ports
 }
 await_start() { for _ in {1..10}; do answers "$@" && return; done; return 1; }
 

@@ -162,7 +162,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     private RoomDecision Say(SayCommand say, RoomEvent? first = null) =>
         say.Found.Count < say.Files.Count ? RoomRefusal.NoSuchFile
-        : say.IsStreamed && Open.Authors.Count >= OpenMessages.Max ? RoomRefusal.TooManyOpen
+        : say.IsStreamed && Open.IsFullFor(say.User) ? RoomRefusal.TooManyOpen
         : new RoomDecision(say.ToEvent()) { First = first };
 
     private RoomDecision Stop(EndStreamCommand stop)

@@ -94,7 +94,9 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         }
         else
         {
-            foreach (var of in _drafts!.Review()) ActOnMessage(new EndStreamCommand("", of, StreamState.Interrupted));
+            // The lookup would not find a message that is yet to be committed.
+            foreach (var of in _drafts!.Review().Where(of => of <= LastSequenceNr))
+                ActOnMessage(new EndStreamCommand("", of, StreamState.Interrupted));
         }
     }
 

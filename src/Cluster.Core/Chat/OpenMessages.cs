@@ -8,10 +8,15 @@ internal sealed class OpenMessages
 {
     public const int Max = 256;
 
+    /// <summary>No one user can keep an assistant from answering.</summary>
+    public const int PerAuthorMax = 200;
+
     private readonly Dictionary<long, string> _authors = [];
 
     /// <summary>By sequence number.</summary>
     public IReadOnlyDictionary<long, string> Authors => _authors;
+
+    public bool IsFullFor(string user) => _authors.Count >= Max || _authors.Values.Count(author => author == user) >= PerAuthorMax;
 
     /// <summary>For a user who may speak in the room.</summary>
     public RoomRefusal WhyNotAppend(string user, long of) =>

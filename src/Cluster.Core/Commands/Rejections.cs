@@ -69,7 +69,8 @@ internal static class Rejections
         RoomRefusal.NotOpen => "The message is not open: it has ended, or was not streamed.",
         RoomRefusal.StillOpen => "The message is still being written. Edit it once it has ended.",
         RoomRefusal.WrongPiece => "The piece does not follow the last one. Number the pieces 1, 2, 3, and wait for each answer.",
-        RoomRefusal.TooManyOpen => $"{OpenMessages.Max} messages are being written in this room. Try again when one has ended.",
+        RoomRefusal.TooManyOpen =>
+            $"A room has at most {OpenMessages.Max} open messages, and {OpenMessages.PerAuthorMax} of one user. Try again when one has ended.",
         _ => refusal.ToString(),
     };
 }

@@ -89,6 +89,6 @@ public enum RoomRefusal
     /// <summary>The room lacks an earlier piece of the streamed message, or has a later one than the last.</summary>
     WrongPiece,
 
-    /// <summary>The room has 256 open messages.</summary>
+    /// <summary>The room has 256 open messages, or 200 of this user.</summary>
     TooManyOpen,
 }

@@ -12,7 +12,12 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
 
     public override void Subscribed(long head, int count)
     {
-        if (!IsLive) Members = count;
+        if (!IsLive)
+        {
+            Members = count;
+            Drafts.BeginAfter(head);
+        }
+
         base.Subscribed(head, count);
     }
 

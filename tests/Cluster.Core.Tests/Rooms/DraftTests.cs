@@ -49,6 +49,19 @@ public sealed class DraftTests
     }
 
     [Fact]
+    public void A_signal_from_before_a_subscription_is_dropped_since_its_message_may_have_ended()
+    {
+        var window = new RoomWindow();
+        var early = new DraftChanged("r", Of: 2, Head: 4, new Piece(1, 0, "secret"));
+        window.Drafts.TryTake(early);
+
+        window.Subscribed(head: 5, count: 1);
+        window.Drafts.TryTake(early);
+
+        Assert.Empty(window.Drafts.All);
+    }
+
+    [Fact]
     public void A_silent_writer_is_overdue_also_in_a_room_that_was_restored_and_open_messages_are_bounded()
     {
         var (first, room, time) = (new ChatRoom("r"), new ChatRoom("r"), new FakeTimeProvider());
@@ -65,6 +78,6 @@ public sealed class DraftTests
         time.Advance(RoomDrafts.SilenceMax);
         drafts.Append(new AppendCommand("ann", 2, new Piece(1, Piece.KeepAll, "")));
         time.Advance(TimeSpan.FromSeconds(1));
-        Assert.Equal(Enumerable.Range(3, OpenMessages.Max - 1).Select(seq => (long)seq), drafts.Review().Order());
+        Assert.Equal(Enumerable.Range(3, OpenMessages.PerAuthorMax - 1).Select(seq => (long)seq), drafts.Review().Order());
     }
 }

@@ -17,6 +17,8 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
 
     public override RoomEffects Effects => RoomEffects.Speak;
 
+    public override RateCost Cost => RateCost.Change;
+
     public override Rejection? Validate(Caller caller) =>
         Number is < 1 or > PiecesMax ? Rejection.OutOfRange("piece", $"append needs a piece of 1 to {PiecesMax}.")
         : Text.Length > ChatRoom.TextCharactersMax ? Rejections.Of(RoomRefusal.TextTooLong, Room!)
@@ -25,7 +27,6 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
         if (RoomRequest.UnlessAllHave(StreamCodec.Capability, context.Host) is { } unknown) return unknown;
-        if (!context.Host.TryAdmit()) return Rejections.Overloaded();
         var (piece, rejection) = await FilteredAsync(context).ConfigureAwait(false);
         if (rejection is not null) return rejection;
 

@@ -6,6 +6,9 @@ namespace ActorCluster.Commands;
 /// <summary>Writes one streamed message for the application's code, from its beginning to its end.</summary>
 internal sealed class MessageWriter(TrustedCalls calls, MessageFilters? filters, string room, string user, StreamOptions options)
 {
+    /// <summary>In a row. Filters are called so often that one timeout must not end the message.</summary>
+    private const int FilterFailuresMax = 3;
+
     private static readonly TimeSpan s_sendEvery = TimeSpan.FromMilliseconds(50);
 
     /// <summary>A writer whose source is silent learns so soon that its message was stopped.</summary>
@@ -15,6 +18,7 @@ internal sealed class MessageWriter(TrustedCalls calls, MessageFilters? filters,
     private static readonly TimeSpan s_cancelledEndsWithin = TimeSpan.FromSeconds(2);
 
     private readonly PieceBuffer _buffer = new();
+    private int _filterFailures;
 
     /// <exception cref="ArgumentException">An option is invalid; thrown at once.</exception>
     public Task<StreamResult> WriteAsync(IAsyncEnumerable<string> pieces, CancellationToken cancel)
@@ -77,12 +81,13 @@ internal sealed class MessageWriter(TrustedCalls calls, MessageFilters? filters,
                 var hasEnded = _buffer.HasEnded;
                 var text = _buffer.Text();
                 var (shown, rejection) = text == written ? Result.Of(sender.Text) : await FilterAsync(text, seq).ConfigureAwait(false);
-                if (rejection is { RetryAfterMs: null }) return RoomRefusal.Filtered;
+                _filterFailures = rejection?.Code == MessageFilters.Failed ? _filterFailures + 1 : 0;
+                if (rejection is { RetryAfterMs: null } && _filterFailures is 0 or >= FilterFailuresMax) return RoomRefusal.Filtered;
                 if (await sender.SendAsync(shown ?? sender.Text, cancel).ConfigureAwait(false) is not RoomRefusal.None and var refusal) return refusal;
                 if (rejection is null) written = text;
                 if (rejection is null && hasEnded) return _buffer.IsCut ? RoomRefusal.TextTooLong : RoomRefusal.None;
                 if (_buffer.Silence > s_sourceSilenceMax)
-                    throw new TimeoutException($"The source of a streamed message gave no text for {s_sourceSilenceMax.TotalMinutes} minutes.");
+                    throw new TimeoutException($"The source of a streamed message gave nothing for {s_sourceSilenceMax.TotalMinutes} minutes.");
             }
         }
         finally

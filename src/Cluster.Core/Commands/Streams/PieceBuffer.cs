@@ -63,6 +63,7 @@ internal sealed class PieceBuffer
 
     private bool TryAdd(string piece)
     {
+        Volatile.Write(ref _grewAt, Stopwatch.GetTimestamp()); // An empty piece shows that the source is alive.
         if (piece.Length == 0) return true;
         lock (_text)
         {
@@ -71,7 +72,6 @@ internal sealed class PieceBuffer
             _text.Append(piece, 0, Math.Min(piece.Length, room));
         }
 
-        Volatile.Write(ref _grewAt, Stopwatch.GetTimestamp());
         _changes.Writer.TryWrite(true);
         return !IsCut;
     }

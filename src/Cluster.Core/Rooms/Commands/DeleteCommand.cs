@@ -17,8 +17,11 @@ internal sealed record DeletedEvent(string User, long Of) : ChangedEvent(User, O
 {
     public override string Kind => "deleted";
 
-    public override SaidEvent Apply(SaidEvent message, long seq) =>
-        message with { Text = "", Type = "", Data = "", IsDeleted = true, Reactions = [], Files = [], Stream = StreamState.None };
+    public override SaidEvent Apply(SaidEvent message, long seq)
+    {
+        if (message.Stream == StreamState.Open) message = message with { EndedBy = seq };
+        return message with { Text = "", Type = "", Data = "", IsDeleted = true, Reactions = [], Files = [], Stream = StreamState.None };
+    }
 
     public override EventFacts Describe() => new(RoomEntryKind.Deleted) { Of = Of };
 }

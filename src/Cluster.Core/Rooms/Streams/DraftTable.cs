@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Text;
 using ActorCluster.ChatRooms;
-using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;

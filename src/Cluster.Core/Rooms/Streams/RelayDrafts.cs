@@ -31,6 +31,14 @@ internal sealed class RelayDrafts
         return true;
     }
 
+    /// <summary>The relay gets the events after this one, so it cannot know whether what it has heard so far has ended.</summary>
+    public void BeginAfter(long head)
+    {
+        _all = _all.Clear();
+        _wanted = null;
+        _lastEnd = head;
+    }
+
     public void MayAskAgain() => _wanted = null;
 
     public void Take(RoomItem item)
