@@ -29,7 +29,7 @@ internal sealed class ServingNode(WebApplication app) : IAsyncDisposable
             options.Data = folder;
             options.Secret = "only-for-benches";
             options.Store.Sqlite = Path.Combine(folder, "cluster.db");
-        }).WithPresence().WithChatRooms());
+        }).WithPresence().WithChatRooms().ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory()));
         var app = builder.Build();
         app.Use((context, next) =>
         {

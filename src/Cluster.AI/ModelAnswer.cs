@@ -63,7 +63,8 @@ internal sealed class ModelAnswer(IChatClient client, IReadOnlyList<ChatMessage>
                 }
 
                 if (_reason is null && options.NeedsFinishReason) Failure = new("The model's answer ended without a finish reason.");
-                else if (_reason == ChatFinishReason.Length || _reason == ChatFinishReason.ContentFilter) Failure = new($"The model ended for: {_reason}.");
+                else if (_reason == ChatFinishReason.Length || _reason == ChatFinishReason.ContentFilter)
+                    Failure = new($"The model ended for: {_reason}.");
             }
             catch (Exception cause)
             {

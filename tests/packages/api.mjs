@@ -136,7 +136,8 @@ const rest = await ok(ann.GET('/{kind}/{name}/files/{file}', {
 }));
 assert.equal(rest, 'plan');
 const notes = { path: /** @type {const} */ ({ kind: 'direct', name: 'zoe' }) };
-const open = { path: { ...notes.path, seq: (await ok(ann.POST('/{kind}/{name}/messages', { params: notes, body: { text: '', streamed: true } }))).seq } };
+const opened = await ok(ann.POST('/{kind}/{name}/messages', { params: notes, body: { text: '', streamed: true } }));
+const open = { path: { ...notes.path, seq: opened.seq } };
 await ok(ann.POST('/{kind}/{name}/messages/{seq}/pieces', { params: open, body: { piece: 1, text: 'So far' } }));
 await ok(ann.POST('/{kind}/{name}/messages/{seq}/stop', { params: open, body: {} }));
 const { items: streamed } = await ok(ann.GET('/{kind}/{name}/messages', { params: { ...notes, query: { onlyMessages: true } } }));

@@ -56,7 +56,6 @@ const scenarios = {
     for (const [index, text] of ['<b>So', ' far</b>'].entries()) await bot('POST', `messages/${seq}/pieces`, { piece: index + 1, text });
     await sees(ann, '<b>So far</b> (writing…)');
     await sees(await open('?user=eve'), '<b>So far</b> (writing…)');
-    if (process.env.SCREENSHOT) await ann.screenshot({ path: process.env.SCREENSHOT });
 
     process.kill(Number(node), 'SIGKILL');
     await say(bob, 'still there?');
@@ -82,9 +81,9 @@ const scenarios = {
     }
 
     for (const page of pages) {
-      await page.waitForFunction(() => document.querySelector('actor-cluster-room').shadowRoot.querySelectorAll('[part~=message]').length === 11);
+      for (let number = 0; number < 10; number++) await sees(page, `number ${number}`);
+      assert.equal(await page.locator('[part~=message]').count(), 11);
     }
-    if (process.env.SCREENSHOT) await pages[0].screenshot({ path: process.env.SCREENSHOT });
   },
 
   async blazor() {

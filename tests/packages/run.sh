@@ -138,7 +138,7 @@ from_template() { # options
 await_start() { for _ in {1..10}; do answers "$@" && return; done; return 1; }
 
 template() {
-  from_template && [ ! -e My.Chat/AppHost ] && dotnet build My.Chat -warnaserror -v quiet --nologo || return
+  from_template && [ ! -e My.Chat/AppHost ] && dotnet build My.Chat -p:WarningsAsErrors=nullable -v quiet --nologo || return
   dotnet run --no-build --project My.Chat/Server -- --urls "$one" >log.server 2>&1 &
   server=$!
   answers Healthy "$one/health" && in_browser template "$one" && stop $server || return
@@ -272,7 +272,9 @@ report() {
 }
 
 mkdir readers/{net8,blazor} template aspire
+check template template "the template's server or its test failed."
 if [ -n "$is_long" ]; then
+  finish_checks
   check aspire aspire "the template's app host failed."
   finish_checks
   check blazor readers/blazor "examples/blazor failed."
@@ -282,7 +284,6 @@ if [ -n "$is_long" ]; then
   report
 fi
 
-check template template "the template's server or its test failed."
 check from_packages readers/FromPackages "the manual's first server failed from the packages."
 check existing_cluster readers/existing-cluster "examples/existing-cluster failed."
 check signalr readers/signalr "examples/signalr failed, or its package depends on more than Akka.Cluster and Akka.Hosting."

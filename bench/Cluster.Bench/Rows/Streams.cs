@@ -13,7 +13,7 @@ internal static class Streams
     private const int PiecesPerSecond = 30;
     private const int Pieces = 300;
 
-    /// <summary>The bytes of all frames for an answer of 6,000 characters; then for a tenth of it and five times it, which is near the limit.</summary>
+    /// <summary>The bytes of all frames for an answer of 6,000 characters, and for 32,000 against 3,200.</summary>
     public static async Task<Figure> BytesAsync(BenchOptions options, TempFolder folder)
     {
         await using var writer = await ServingNode.StartAsync("node1", folder.Path).ConfigureAwait(false);
@@ -63,7 +63,8 @@ internal static class Streams
     private static async Task WriteAsync(ServingNode writer, string room, int pieces)
     {
         var result = await writer.Rooms.StreamAsync(room, "bot", PiecesOf(pieces)).ConfigureAwait(false);
-        if (result.State != ChatRooms.StreamState.Complete) throw new InvalidOperationException($"The answer ended as {result.State}: {result.Refusal}.");
+        if (result.State != ChatRooms.StreamState.Complete)
+            throw new InvalidOperationException($"The answer ended as {result.State}: {result.Refusal}.");
     }
 
     private static async Task<double> BytesAsync(ServingNode writer, ServingNode reader, string room, int pieces)

@@ -55,7 +55,8 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
         var view = new PlacementView(
             [.. await table.NodesAsync().ConfigureAwait(false)], await table.RoomsAsync().ConfigureAwait(false), links, node.Clock.GetUtcNow());
         var page = view.Rooms
-            .Where(room => room.Conference.Contains(_find, StringComparison.OrdinalIgnoreCase) && string.CompareOrdinal(room.Conference, asked["after"]) > 0)
+            .Where(room => room.Conference.Contains(_find, StringComparison.OrdinalIgnoreCase)
+                && string.CompareOrdinal(room.Conference, asked["after"]) > 0)
             .Where(room => IsAsked(HomeOf(room)) || room.Parts.Any(part => part.Node == _node))
             .OrderBy(room => room.Conference, StringComparer.Ordinal).Take(most + 1).ToList();
         return new()

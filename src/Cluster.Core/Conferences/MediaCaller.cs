@@ -64,7 +64,8 @@ internal sealed class MediaCaller(NodeState node, MediaOptions options, IRoomHos
         MediaRequest.Publish publish when publish.Kinds.Any(kind => (Of(kind) & ~state.Plan.Media) != 0) =>
             MediaReply.Failed(MediaFailure.Refused, $"Conference {conference} is not for such media."),
         MediaRequest.Publish when !Webinar.MaySend(state.Plan, state.Find(person) ?? new Person(person)) => MediaReply.NotOnStage,
-        _ when state.Media is { Life: 0, Reason: { Length: > 0 } why } => MediaReply.Failed(MediaFailure.Unavailable, $"No node carries this conference: {why}"),
+        _ when state.Media is { Life: 0, Reason: { Length: > 0 } why } =>
+            MediaReply.Failed(MediaFailure.Unavailable, $"No node carries this conference: {why}"),
         _ when state.ServerOf(person) is { Life: 0, Reason: var why } =>
             why.Length > 0 ? MediaReply.Failed(MediaFailure.Full, $"There is no room for your audio and video: {why}.") : s_beingChosen,
         _ => null,

@@ -45,7 +45,9 @@ internal sealed class MediaKeeper : IAsyncDisposable
     /// <param name="peers">This node, and the media servers of others.</param>
     /// <param name="emptyBy">When this node should carry none any more; null: it does not drain.</param>
     /// <param name="log">For the operator.</param>
-    public MediaKeeper(IMediaServer server, IMediaRooms places, IRoomHost host, Action<IEntityMessage> tell, IRelayPeers peers, Func<DateTimeOffset?> emptyBy, ILogger log)
+    public MediaKeeper(
+        IMediaServer server, IMediaRooms places, IRoomHost host, Action<IEntityMessage> tell, IRelayPeers peers,
+        Func<DateTimeOffset?> emptyBy, ILogger log)
     {
         (_server, _places, _tell, _life, _emptyBy, _log, _calls) = (server, places, tell, peers.Self, emptyBy, log, new RoomCalls(host));
         _peers = peers;

@@ -37,7 +37,9 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
     /// <summary>The rejection if a link cannot carry so much; null if it can.</summary>
     public string? Overloaded((string One, string Other) link, double mbit) =>
         Capacities.TryGetValue(Key(link.One, link.Other), out var capacity) && mbit > capacity
-            ? string.Create(CultureInfo.InvariantCulture, $"the link {link.One}/{link.Other} would carry {Math.Round(mbit, mbit < 10 ? 1 : 0)} of {capacity:0.#} Mbit/s")
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"the link {link.One}/{link.Other} would carry {Math.Round(mbit, mbit < 10 ? 1 : 0)} of {capacity:0.#} Mbit/s")
             : null;
 
     /// <summary>The first link that would carry more than it can if a conference came to a node; null for none.</summary>

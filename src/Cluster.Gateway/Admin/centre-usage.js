@@ -26,6 +26,7 @@ const plain = formatter({});
 const milliseconds = formatter({ style: 'unit', unit: 'millisecond' });
 const megabytes = formatter({ style: 'unit', unit: 'megabyte' });
 const gigabytes = formatter({ style: 'unit', unit: 'gigabyte' });
+const megabits = formatter({ style: 'unit', unit: 'megabit-per-second', maximumFractionDigits: 1 });
 const clock = new Intl.DateTimeFormat(locale, { timeStyle: 'short' });
 
 /** @param {number} mb */
@@ -38,8 +39,6 @@ function duration(seconds) {
 }
 
 /** @type {Record<string, { label: () => string, format: (value: number) => string }>} */
-const megabits = formatter({ style: 'unit', unit: 'megabit-per-second', maximumFractionDigits: 1 });
-
 export const FIGURES = {
   uptimeSeconds: { label: () => t('Uptime'), format: duration },
   connections: { label: () => t('Connections'), format: plain },

@@ -57,7 +57,8 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
                 if (EndsWith(item)) _end ??= ReasonOf(item.Event);
             }
 
-            foreach (var growth in TakeGrowth().TakeWhile(_ => _end is null)) yield return new StreamEvent("grow", After, _at, ServerFrames.Grow(growth));
+            foreach (var growth in TakeGrowth().TakeWhile(_ => _end is null))
+                yield return new StreamEvent("grow", After, _at, ServerFrames.Grow(growth));
             if (_end is null && Relay is not null && Now >= Held?.DueAt) yield return EventOf(TakeHeld()!);
             if (outcome == ReadOutcome.Skipped)
             {

@@ -54,7 +54,8 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
     /// <summary>In parts, since messages may be long: no more is read than one part beyond what the frame takes.</summary>
     private async Task<byte[]?> ReadAsync(HistoryRange range)
     {
-        if (command.Fields.OnlyMessages) return await ReadMessagesAsync(range with { Limit = Math.Min(range.Limit, ItemsPerRead) }).ConfigureAwait(false);
+        if (command.Fields.OnlyMessages)
+            return await ReadMessagesAsync(range with { Limit = Math.Min(range.Limit, ItemsPerRead) }).ConfigureAwait(false);
         List<RoomItem> items = [];
         var bytes = 0;
         for (var rest = range; !rest.IsEmpty && bytes <= GatewayLimits.FrameBytesSoft;)

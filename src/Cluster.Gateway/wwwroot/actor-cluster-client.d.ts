@@ -199,7 +199,7 @@ export type ConnectionChange =
 export class ClusterClientError extends Error {
   constructor(code: ErrorCode, message: string, options?: { cause?: unknown });
   code: ErrorCode;
-  /** With `Waiting`: when the conference opens, as Unix time in milliseconds. Absent if it has opened. */
+  /** With `Waiting`: when the conference opens, as Unix time in milliseconds. Undefined if it has opened. */
   starts?: number;
 }
 

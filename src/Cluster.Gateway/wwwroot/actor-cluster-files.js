@@ -6,6 +6,7 @@ export class ClusterClientError extends Error {
     super(message, options);
     this.name = 'ClusterClientError';
     this.code = code;
+    this.starts = undefined;
   }
 }
 

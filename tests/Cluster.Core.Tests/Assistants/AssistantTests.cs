@@ -63,6 +63,32 @@ public sealed class AssistantTests(ITestOutputHelper output)
             answers.Zip(questions, (answer, text) => $"{answer.Stream} {answer.Text.Length} {model.Prompts.Count(prompt => prompt[^1] == $"user: {text}")}"));
     }
 
+    [Fact]
+    public async Task A_stop_keeps_the_text_so_far_and_closes_the_connection_to_the_model()
+    {
+        var closed = new TaskCompletionSource();
+        using var model = new ScriptedModel(async reply =>
+        {
+            await reply.SendAsync("so far");
+            await Assert.ThrowsAnyAsync<Exception>(async () =>
+            {
+                for (; ; await Task.Delay(50)) await reply.SendAsync("");
+            });
+            closed.SetResult();
+        });
+        await using var net = NetOf(model, _ => { });
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+        var room = RoomName.Direct("ann", "helper");
+        var seq = (await rooms.SayAsync(room, "ann", "hello")).Seq + 1;
+        await TestCluster.UntilAsync("it has begun", () => !model.Prompts.IsEmpty);
+        await rooms.WatchMessageAsync(room, seq).FirstAsync(entry => entry.Text == "so far").AsTask().WaitAsync(TestCluster.Patience);
+
+        await rooms.StopMessageAsync(room, "ann", seq);
+
+        await closed.Task.WaitAsync(TestCluster.Patience);
+        Assert.True((await rooms.MessagesAsync(room))[^1] is { Stream: StreamState.Stopped, Text: "so far" });
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -50,7 +50,7 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task Each_early_end_is_stated_and_cancels_the_source()
+    public async Task Each_early_end_is_stated()
     {
         await using var net = new TestNet(output) { Services = (_, services) => services.AddSingleton<IMessageFilter, Censor>() };
         var node = (await net.StartInOrderAsync("one"))[0];

@@ -26,10 +26,10 @@ public sealed class PlatformTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData("Cluster:Node:Zone=a", "Set ConnectionStrings:actorcluster")]
-    [InlineData("Cluster:Node:Bind=8091", "Cluster:Node:Bind is '8091'")]
+    [InlineData("Cluster:Node:Bind=8091 Cluster:Store:Sqlite=a.db", "Cluster:Node:Bind is '8091'")]
     public void A_mistake_is_named(string setting, string message) => Assert.Contains(
         message,
-        Assert.Throws<ClusterStartException>(() => OptionsOf(setting, setting.Contains("Bind", StringComparison.Ordinal) ? "Cluster:Store:Sqlite=a.db" : "a=b")).Message,
+        Assert.Throws<ClusterStartException>(() => OptionsOf(setting.Split(' '))).Message,
         StringComparison.Ordinal);
 
     [Fact]
@@ -47,9 +47,9 @@ public sealed class PlatformTests(ITestOutputHelper output)
         await TestCluster.ServeAsync(mapped, net.Start("other"));
         var health = mapped.Get<HealthCheckService>();
 
-        await TestCluster.UntilAsync("it is healthy", () => health.CheckHealthAsync(), report => report.Entries["actorcluster"].Status == HealthStatus.Healthy);
+        await TestCluster.UntilAsync("it is healthy", () => health.CheckHealthAsync(), report => report.Status == HealthStatus.Healthy);
         mapped.CutStore();
-        await TestCluster.UntilAsync("it is not", () => health.CheckHealthAsync(), report => report.Entries["actorcluster"].Status == HealthStatus.Unhealthy);
+        await TestCluster.UntilAsync("it is not", () => health.CheckHealthAsync(), report => report.Status == HealthStatus.Unhealthy);
     }
 
     private static ClusterOptions OptionsOf(params string[] settings)

@@ -35,7 +35,7 @@ internal sealed class Callers(IPage page)
     public Task<double> GapAsync(string user, string stream) =>
         CallAsync<double>("(seen => [seen.longest / 1000, seen.longest = 0][0])(callers.seen(...given))", user, stream);
 
-    public Task<int> ConnectionsAsync() => CallAsync<int>("connections.length");
+    public Task<int> ConnectionOfAsync(string user, string stream) => CallAsync<int>("callers.connection(...given)", user, stream);
 
     public Task<double> SentBytesAsync() => CallAsync<double>("callers.sentBytes()");
 

@@ -117,7 +117,9 @@ internal sealed class Zones(Offices offices)
 
     private async Task KillAsync(int office, string name, (Callers At, string User, string Stream) stays)
     {
-        var (before, node) = (await SpreadAsync(stays.At), await stays.At.NodeOfAsync(stays.User));
+        await SpreadAsync();
+        var (before, node) = (await stays.At.ConnectionOfAsync(stays.User, stays.Stream), await stays.At.NodeOfAsync(stays.User));
+        Assert.True(before >= 0);
         offices.Nodes.KillJanus(office);
         await Task.Delay(TimeSpan.FromSeconds(1));
         var kept = stays.At == AtHead ? 0 : 1;
@@ -125,17 +127,16 @@ internal sealed class Zones(Offices offices)
         _figures[$"{name}KilledBackSeconds"] = Math.Round(gaps.Max(), 1);
         _figures[$"{name}KilledOthersGapSeconds"] = Math.Round(gaps[kept], 1);
         Seen($"the {name}'s media server was killed; everybody is back after {gaps.Max():0.0} s; the longest gap on the other was {gaps[kept]:0.0} s");
-        Assert.Equal((before, node), (await stays.At.ConnectionsAsync(), await stays.At.NodeOfAsync(stays.User)));
-        await SpreadAsync(stays.At);
+        Assert.Equal((before, node), (await stays.At.ConnectionOfAsync(stays.User, stays.Stream), await stays.At.NodeOfAsync(stays.User)));
+        await SpreadAsync();
     }
 
-    /// <summary>Waits until each office uses its own server and is at rest. Returns how many connections a browser has made.</summary>
-    private async Task<int> SpreadAsync(Callers counted)
+    /// <summary>Waits until each office uses its own server and is at rest.</summary>
+    private async Task SpreadAsync()
     {
         await Task.WhenAll(AtHead.UsesAsync("ann", Head), AtHead.UsesAsync("bob", Head), AtBranch.UsesAsync("eve", Branch), AtBranch.UsesAsync("kim", Branch));
         await Task.Delay(TimeSpan.FromSeconds(4));
         await GapsAsync();
-        return await counted.ConnectionsAsync();
     }
 
     /// <summary>Once all pictures move: the longest gaps within the head office, within the branch, and across the link both ways.</summary>

@@ -30,7 +30,8 @@ function screen() {
   return canvas.captureStream(10).getTracks()[0];
 }
 
-const trackOf = kind => (kind === 'screen' ? screen() : devices.getTracks().find(track => (track.kind === 'audio') === (kind === 'audio')).clone());
+const trackOf = kind =>
+  (kind === 'screen' ? screen() : devices.getTracks().find(track => (track.kind === 'audio') === (kind === 'audio')).clone());
 
 async function reportsOf(track) {
   const connection = window.connections.find(one => one.connectionState === 'connected' && one.getReceivers().some(r => r.track === track));
@@ -67,6 +68,12 @@ window.callers = {
     const { streams } = users.get(user);
     if (!streams.has(stream)) streams.set(stream, { element: null, frames: 0, longest: 0, last: null, width: 640 });
     return streams.get(stream);
+  },
+
+  /** The number of the connection that brings a stream. */
+  connection(user, stream) {
+    const [track] = this.seen(user, stream).element.srcObject.getTracks();
+    return window.connections.findIndex(one => one.connectionState === 'connected' && one.getReceivers().some(r => r.track === track));
   },
 
   /** Frames of a picture, or packets of a voice. */

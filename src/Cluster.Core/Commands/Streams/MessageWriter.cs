@@ -83,7 +83,8 @@ internal sealed class MessageWriter(TrustedCalls calls, MessageFilters? filters,
                 var (shown, rejection) = text == written ? Result.Of(sender.Text) : await FilterAsync(text, seq).ConfigureAwait(false);
                 _filterFailures = rejection?.Code == MessageFilters.Failed ? _filterFailures + 1 : 0;
                 if (rejection is { RetryAfterMs: null } && _filterFailures is 0 or >= FilterFailuresMax) return RoomRefusal.Filtered;
-                if (await sender.SendAsync(shown ?? sender.Text, cancel).ConfigureAwait(false) is not RoomRefusal.None and var refusal) return refusal;
+                var refusal = await sender.SendAsync(shown ?? sender.Text, cancel).ConfigureAwait(false);
+                if (refusal != RoomRefusal.None) return refusal;
                 if (rejection is null) written = text;
                 if (rejection is null && hasEnded) return _buffer.IsCut ? RoomRefusal.TextTooLong : RoomRefusal.None;
                 if (_buffer.Silence > s_sourceSilenceMax)

@@ -44,7 +44,8 @@ internal sealed class ParticipantServers(string name, Conference conference)
         (leaves.IsLost ? _lost : _leaving).Add(leaves.Life);
         _isUrgent = true;
         return leaves.IsLost
-            ? [.. conference.People.All.Where(p => p.Server?.Life == leaves.Life).Select(p => new ConferenceCommand.Assign(p.Name, p.Zone!, MediaPlace.None))]
+            ? [.. conference.People.All.Where(p => p.Server?.Life == leaves.Life)
+                .Select(p => new ConferenceCommand.Assign(p.Name, p.Zone!, MediaPlace.None))]
             : [];
     }
 

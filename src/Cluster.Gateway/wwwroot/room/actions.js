@@ -51,7 +51,8 @@ export function actionsOf(item, context) {
   return element('div', { part: 'actions', class: 'actions', role: 'group', 'aria-label': t('Message actions') },
     ...reactions,
     isChatRoom && place === 'room' && button(t('Reply'), () => context.reply(item), { 'data-key': 'reply' }),
-    isChatRoom && place !== 'pins' && isOwn && item.stream !== 'open' && button(t('Edit'), () => context.edit(item), { 'data-key': 'edit' }),
+    isChatRoom && place !== 'pins' && isOwn && item.stream !== 'open'
+      && button(t('Edit'), () => context.edit(item), { 'data-key': 'edit' }),
     (isOwn || mayModerate) && confirmed(t('Delete'), t('Confirm delete'), remove),
     isChatRoom && moreButton(t('More'), () => moreActionsOf(item, context)));
 }

@@ -60,7 +60,8 @@ internal sealed class IncomingRelays(JanusRoom room, JanusLife life, RelayPorts?
 
     private void AskForKeyFrame(RemotePublisher publisher, uint ssrc)
     {
-        if (_relays.Find(relay => relay.Publisher == publisher && relay.Ssrc == ssrc) is { } wanted) room.AskForKeyFrame(wanted.Origin, wanted.Source.Id);
+        if (_relays.Find(relay => relay.Publisher == publisher && relay.Ssrc == ssrc) is { } wanted)
+            room.AskForKeyFrame(wanted.Origin, wanted.Source.Id);
     }
 
     private async Task AddAsync(long origin, RelaySource[] sources, CancellationToken cancel)
