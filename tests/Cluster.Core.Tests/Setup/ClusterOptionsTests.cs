@@ -20,7 +20,7 @@ public sealed class ClusterOptionsTests
     }
 
     [Theory]
-    [InlineData("Node:Nmae", "x", "Cluster:Node:Nmae is no setting; Cluster:Node has Capacity, Clients, DisableLan, FrozenMax, Link, Mode, Name, Roles, Zone. Correct the name or remove it.")]
+    [InlineData("Node:Nmae", "x", "Cluster:Node:Nmae is no setting; Cluster:Node has Bind, Capacity, Clients, DisableLan, FrozenMax, Link, Mode, Name, Roles, Zone. Correct the name or remove it.")]
     [InlineData("Node:Capacity", "much", "Cluster:Node:Capacity is 'much'; give a number, for example 1.5.")]
     [InlineData("Node:Capacity", "NaN", "Cluster:Node:Capacity is NaN; give 0.01 to 100.")]
     [InlineData("Node:Name", "cam server", "Cluster:Node:Name is 'cam server'; give 1 to 64 letters, digits, '-', '_' or '.', the first a letter or digit.")]

@@ -23,10 +23,12 @@ internal sealed class StreamSteps(Scene scene) : Steps(scene)
         var before = ReadableStay(room, client);
         if (client.IsOffline || (client.Pass is not null && room is not ConferenceModel) || Scene.Findings.HasDiverged) return;
         if (room is ChatModel { IsClosed: true }) return; // No system message could show that the stream has begun.
+        var device = room is ConferenceModel call && claimed > 0 && claimed < before?.Since ? call.Of(user).Device : 0;
+        if (device == Call.UnsureDevice) return;
         var hello = new Call(user, "hello", room) { Fields = new() { ["after"] = claimed } };
         var socket = await Scene.ConnectAsync(client, Addresses.FieldsOf(hello));
         var head = room.Head;
-        var wasTakenOver = room is ConferenceModel call && call.Of(user).Device != 0 && claimed > 0 && claimed < before?.Since;
+        var wasTakenOver = device != 0;
         var next = wasTakenOver ? null : Dice.Of("leave", "join", null, null);
         var answer = next is null
             ? null : await Scene.SendAsync(new Call(user, next, room), socket, before is null ? Call.UnsureDevice : 0);
