@@ -89,10 +89,12 @@ internal static class Pages
         return (carrier, await LongestAsync(people));
     }
 
-    public static async Task<double> LongestAsync(IPage[] people) => (await Task.WhenAll(people.Select(page => page.EvaluateAsync<double>("seen.longest")))).Max() / 1_000;
+    public static async Task<double> LongestAsync(IPage[] people) =>
+        (await Task.WhenAll(people.Select(page => page.EvaluateAsync<double>("seen.longest")))).Max() / 1_000;
 
     /// <summary>Index of the node over which their pictures go.</summary>
-    public static async Task<int> NodeOfAsync(IPage page) => int.Parse((await page.EvaluateAsync<string>("document.querySelector('#conference').dataset.node"))["node".Length..], CultureInfo.InvariantCulture) - 1;
+    public static async Task<int> NodeOfAsync(IPage page) => int.Parse(
+        (await page.EvaluateAsync<string>("document.querySelector('#conference').dataset.node"))["node".Length..], CultureInfo.InvariantCulture) - 1;
 
     private static async Task<IPage> EnterAsync(IBrowser browser, int node, string user)
     {

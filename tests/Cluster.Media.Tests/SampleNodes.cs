@@ -83,7 +83,8 @@ internal sealed class SampleNodes : IAsyncDisposable
             : [];
         string[] command =
         [
-            .. wrapper, "dotnet", Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"), "--urls", UrlOf(node), "--Cluster:Node:Name", $"node{node + 1}", "--Cluster:Data", _data.FullName, "--Cluster:Secret", "only for this test", .. media, .. more,
+            .. wrapper, "dotnet", Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"), "--urls", UrlOf(node), "--Cluster:Node:Name", $"node{node + 1}",
+            "--Cluster:Data", _data.FullName, "--Cluster:Secret", "only for this test", .. media, .. more,
         ];
         _commands[node] = command;
         return Start(node);

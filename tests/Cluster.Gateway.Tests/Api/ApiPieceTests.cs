@@ -15,7 +15,8 @@ public sealed class ApiPieceTests
         using var folder = new TempFolder();
         await using var node = await RealNode.StartAsync(
             folder, after: services => services.AddSingleton<IMessageFilter, Censor>(), map: app => app.MapClusterApi());
-        using var http = new HttpClient { BaseAddress = new(node.Url, "/api/chat/rooms/lobby/"), DefaultRequestHeaders = { Authorization = new("Bearer", "bot") } };
+        using var http = new HttpClient { BaseAddress = new(node.Url, "/api/chat/rooms/lobby/") };
+        http.DefaultRequestHeaders.Authorization = new("Bearer", "bot");
         await using var ann = await ChatUser.ConnectAsync("ann", node.Url);
         var seen = new ConcurrentQueue<string>();
         ann.Client.MessageGrew += growth => seen.Enqueue(growth.Text);

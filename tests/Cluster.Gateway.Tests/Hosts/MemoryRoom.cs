@@ -63,7 +63,11 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
 
     public MembershipStatus StandingOf(string user, bool withState)
     {
-        lock (_lock) return new MembershipStatus(_room.JoinedSeq(user), Head, _members, withState ? _room.StateFor(user, default) : null) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
+        lock (_lock)
+        {
+            var state = withState ? _room.StateFor(user, default) : null;
+            return new MembershipStatus(_room.JoinedSeq(user), Head, _members, state) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
+        }
     }
 
     public void Follow(IEntityListener listener)

@@ -30,7 +30,8 @@ internal static class Churn
             await people[office].LeaveAsync($"visitor{i}");
         });
         var after = before;
-        await UntilAsync("the relays are as before", async () => (after = await CountAsync(offices)).Relays == before.Relays && after.Forwarders == before.Forwarders);
+        await UntilAsync("the relays are as before", async () =>
+            (after = await CountAsync(offices)).Relays == before.Relays && after.Forwarders == before.Forwarders);
 
         await people[Head].DoAsync("speaker0", "end");
         await UntilAsync("all ports are closed", () => Task.FromResult(both.Sum(offices.OpenPorts) == 0));
