@@ -45,9 +45,16 @@ internal static class Expect
     }
 
     /// <summary>Looks until it is so.</summary>
-    public static async Task UntilAsync(string expected, Func<Task<bool>> holds, int seconds = 30)
+    public static Task UntilAsync(string expected, Func<Task<bool>> holds, int seconds = 30) =>
+        UntilAsync(expected, holds, isSo => isSo, seconds);
+
+    /// <summary>Polls a value. The error shows the last one.</summary>
+    public static async Task UntilAsync<T>(string expected, Func<Task<T>> look, Func<T, bool> isSo, int seconds = 30)
     {
-        for (var started = Stopwatch.GetTimestamp(); !await holds(); await Task.Delay(20))
-            if (Stopwatch.GetElapsedTime(started).TotalSeconds > seconds) throw new BrokenPromiseException($"Within {seconds} s: {expected}.");
+        for (var started = Stopwatch.GetTimestamp(); await look() is var found && !isSo(found); await Task.Delay(20))
+        {
+            if (Stopwatch.GetElapsedTime(started).TotalSeconds > seconds)
+                throw new BrokenPromiseException($"Within {seconds} s: {expected}. Found: {found}");
+        }
     }
 }

@@ -112,6 +112,13 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         while (request.ContinuationToken is not null);
     }
 
+    public string? CodeOf(Exception failure) => failure switch
+    {
+        AmazonServiceException { StatusCode: > 0 } answer => $"HTTP {(int)answer.StatusCode} {answer.ErrorCode}".TrimEnd(),
+        { InnerException: { } cause } => CodeOf(cause),
+        _ => null,
+    };
+
     /// <summary>Where a request for an object goes.</summary>
     public string UrlOf(string key) =>
         _client.DetermineServiceOperationEndpoint(new GetObjectRequest { BucketName = _bucket, Key = _prefix + key }).URL;

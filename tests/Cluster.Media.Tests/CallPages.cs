@@ -99,7 +99,9 @@ internal static class CallPages
         await bob.SeesAsync("ann", "screen");
         Assert.True((await bob.Picture("ann", "screen").BoundingBoxAsync())!.Width > 900, "The screen does not have the stage.");
         await bob.SetViewportSizeAsync(390, 800);
-        await UntilAsync("the screen fills a phone", async () => (await bob.Picture("ann", "screen").BoundingBoxAsync())!.Width is > 350 and < 390);
+        await UntilAsync(
+            "the screen fills a phone",
+            async () => (await bob.Picture("ann", "screen").BoundingBoxAsync())!.Width, width => width is > 350 and < 390);
         await bob.ClickAsync("#show-chat");
         await bob.SayAsync("Can you **zoom** in?");
         await bob.ReadsAsync("#messages strong", "zoom");
@@ -126,7 +128,9 @@ internal static class CallPages
         await ann.ClickAsync("#show-people");
         await ann.LooksGoodAsync("a guest who waits");
         await ann.SetViewportSizeAsync(740, 360);
-        await UntilAsync("a phone on its side has pictures", async () => (await ann.Locator("#people").BoundingBoxAsync())!.Height > 150);
+        await UntilAsync(
+            "a phone on its side has pictures",
+            async () => (await ann.Locator("#people").BoundingBoxAsync())!.Height, height => height > 150);
         await ann.SetViewportSizeAsync(1_280, 800);
         await ann.GetByText("Let in").ClickAsync();
         await Expect(ann.Locator("audio[data-user^='<b>Kim']")).ToBeAttachedAsync(new() { Timeout = 20_000 });
@@ -162,7 +166,7 @@ internal static class CallPages
         await page.ClickAsync("#options");
         await page.SelectOptionAsync("#call-devices-audioinput", new SelectOptionValue { Label = label });
         await page.Keyboard.PressAsync("Escape");
-        await UntilAsync($"{label} is sent", async () => await page.EvaluateAsync<string>(SentAudio) == $"{label} {(isOn ? "on" : "off")}");
+        await UntilAsync($"{label} is sent", () => page.EvaluateAsync<string>(SentAudio), sent => sent == $"{label} {(isOn ? "on" : "off")}");
     }
 
     private static async Task MeetAgainAsync(IPage ann, IPage bob)

@@ -63,6 +63,14 @@ internal static class CallSteps
     public static Task ReadsAsync(this IPage page, string selector, string text) =>
         Expect(page.Locator(selector)).ToContainTextAsync(text, new() { Timeout = 15_000 });
 
+    /// <summary>Polls a value, and returns it. The error shows the last one.</summary>
+    public static async Task<T> UntilAsync<T>(string what, Func<Task<T>> look, Func<T, bool> isSo)
+    {
+        T value = default!;
+        await UntilAsync(what, async () => isSo(value = await look()), found: () => value);
+        return value;
+    }
+
     /// <summary>Polls something that the browser's own waits cannot.</summary>
     public static async Task UntilAsync(string what, Func<Task<bool>> holds, int seconds = 30, Func<object?>? found = null)
     {

@@ -94,8 +94,6 @@ public sealed class RealJanusTests : IAsyncLifetime
         foreach (var file in Directory.GetFiles(folder, "*.jcfg")) Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
     }
 
-    private static async Task UntilAsync(Func<bool> isSo, string what)
-    {
-        for (var watch = Stopwatch.StartNew(); !isSo(); await Task.Delay(5)) Assert.True(watch.Elapsed < TimeSpan.FromSeconds(5), $"There was not {what} within 5 s.");
-    }
+    private Task UntilAsync(Func<bool> isSo, string what) => CallSteps.UntilAsync(
+        what, () => Task.FromResult(isSo()), seconds: 5, found: () => $"{_server.Status}, {_heard.LastOrDefault()}");
 }

@@ -77,8 +77,8 @@ internal static class Simulcast
 
         async Task HasWidthAsync(string where, Func<int, bool> isRight)
         {
-            var width = 0;
-            await UntilAsync($"the picture {where}", async () => isRight(width = await ann.Picture("bob").EvaluateAsync<int>("video => video.videoWidth")));
+            var width = await UntilAsync(
+                $"the picture {where}", () => ann.Picture("bob").EvaluateAsync<int>("video => video.videoWidth"), isRight);
             Console.WriteLine($"{where}: {width} px");
         }
     }

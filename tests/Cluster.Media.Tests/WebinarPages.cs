@@ -59,7 +59,7 @@ internal static class WebinarPages
         await host.ClickAsync("#show-people");
         await host.GetByRole(AriaRole.Button, new() { Name = "Move to the audience" }).ClickAsync();
         await Expect(host.Locator("#roster li")).ToHaveCountAsync(1);
-        await UntilAsync("the server ends the connection", async () => await viewer.EvaluateAsync<string>("sent()") == "closed");
+        await UntilAsync("the server ends the connection", () => viewer.EvaluateAsync<string>("sent()"), state => state == "closed");
         Console.WriteLine("the server cuts off a page that goes on sending off the stage");
     }
 }

@@ -25,7 +25,7 @@ public sealed class MirrorCopyTests
         var said = await Shell.RunAsync(
             $"""
             cd {folder.At("mirror/server2")}; mkdir bin
-            printf '#!/bin/sh\nexec %s --max-rate=10M "$@"\n' "$(ls /usr/lib/postgresql/*/bin/pg_basebackup | sort -V | tail -n 1)" >bin/pg_basebackup
+            printf '#!/bin/sh\nexec %s --max-rate=10M "$@"\n' {PostgresServer.FindPrograms()}/pg_basebackup >bin/pg_basebackup
             chmod +x bin/pg_basebackup
             PGPASSWORD='{login.Password}' sh copy.sh --scope=a --datadir="$PWD/data" \
               --connstring='host=127.0.0.1 port={primary.Port} user={login.Username}' &

@@ -36,8 +36,9 @@ internal sealed class Beside(Build build, Build released, Release release, strin
         await using var current = await build.StartAsync("new", data, store, release.Has030 ? ["--Cluster:Files:Store=folder"] : []);
         await SayAsync(current.Address, 3);
         await FeaturesOf020.UseAsync(old.Address);
-        await Expect.UntilAsync("the released node's cache knows of the first admin", async () =>
-            !$"{await Web.JsonAsync(old.Address, "GET /account/me")}".Contains("\"code\"", StringComparison.Ordinal));
+        await Expect.UntilAsync(
+            "the released node's cache knows of the first admin",
+            () => Web.JsonAsync(old.Address, "GET /account/me"), me => !$"{me}".Contains("\"code\"", StringComparison.Ordinal));
         var ofOld = await FeaturesOf020.ReadAsync(old.Address);
         ofOld["job"]!.AsObject().Remove("node"); // The node that answers.
         if (release.Is020)

@@ -83,7 +83,9 @@ internal static class FeaturesOf020
         await Web.JsonAsync(node, "POST /account/users?user=operator", "{'name':'Omar','password':'a long password','admin':true}");
         await Web.JsonAsync(node, "POST /cluster/api/settings?user=operator", "{'Jobs:Attempts':'7'}");
         await Web.JsonAsync(node, "POST /cluster/api/submit?user=operator", $"{{'kind':'announce','input':'news: hello','id':'{Job}'}}");
-        await Expect.UntilAsync("the job is done", async () => (await JobAsync(node)).ToJsonString().Contains("message 2", StringComparison.Ordinal));
+        await Expect.UntilAsync(
+            "the job is done",
+            async () => (await JobAsync(node)).ToJsonString(), job => job.Contains("message 2", StringComparison.Ordinal));
     }
 
     /// <summary>Reads everything that <see cref="UseAsync"/> has stored. Changes no room.</summary>

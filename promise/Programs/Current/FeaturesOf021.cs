@@ -136,7 +136,8 @@ internal static class FeaturesOf021
     public static async Task EraseAsync(Uri node)
     {
         await Web.JsonAsync(node, "POST /cluster/api/erase?user=operator", "{'user':'zoe'}");
-        await Expect.UntilAsync("the erasure is done", async () => (string?)(await ErasuresAsync(node))[0]!["state"] == "Done");
+        await Expect.UntilAsync(
+            "the erasure is done", async () => (await ErasuresAsync(node))[0]!, erasure => (string?)erasure["state"] == "Done");
     }
 
     /// <summary>Reads everything that <see cref="UseAsync"/> and <see cref="EraseAsync"/> have stored. Changes no room.</summary>
@@ -173,7 +174,8 @@ internal static class FeaturesOf021
         if ((string?)(await Web.JsonAsync(node.Address, "GET /account/me", cookie: (string)issued["cookie"]!))["user"] != "Mia")
         {
             await Expect.UntilAsync(
-                "the cookie is Mia's, or has expired", () => Task.FromResult(node.Log.Contains("Ticket expired", StringComparison.Ordinal)));
+                "the cookie is Mia's, or has expired",
+                () => Task.FromResult(node.Log), log => log.Contains("Ticket expired", StringComparison.Ordinal));
         }
 
         foreach (var (link, code) in ((string, string)[])[("revokedLink", "LinkRevoked"), ("link", "Waiting")])

@@ -62,8 +62,8 @@ internal sealed class RawUser : IDisposable
             await SendAsync($$"""{"op":"cmd","id":{{id}},{{fields.Replace('\'', '"')}}}""");
             do frame = await ReceiveAsync();
             while ((long?)frame["id"] != id);
-            return (bool?)frame["retry"] != true;
-        });
+            return frame;
+        }, answer => (bool?)answer["retry"] != true);
         frame.Remove("id");
         frame.Remove("message"); // Texts for people may be reworded.
         return frame;

@@ -19,12 +19,12 @@ internal sealed class ReleasedDatabases(Build build, string folder)
         using var ann = await RawUser.ConnectAsync(node, "ann");
         await Expect.UntilAsync("the search index is replaced", async () =>
         {
-            var isReplaced = database.Run("SELECT count(*) FROM ac_search_part") == 0
-                && database.Run("SELECT count(*) FROM ac_search2_segment WHERE live = 1") > 0;
+            var rows = (Former: database.Run("SELECT count(*) FROM ac_search_part"),
+                Present: database.Run("SELECT count(*) FROM ac_search2_segment WHERE live = 1"));
             var found = await ann.DoAsync("'cmd':'search','text':'plan.bin','limit':20");
             Expect.Equal("the plan", string.Join(", ", found["found"]!.AsArray().Select(hit => hit!["item"]!["text"])));
-            return isReplaced;
-        });
+            return rows;
+        }, rows => rows is (0, > 0));
     }
 
     private string NewFolder() => Directory.CreateDirectory(Path.Combine(folder, Path.GetRandomFileName())).FullName;

@@ -56,7 +56,8 @@ internal static class Webhooks
     public static async Task<JsonObject> FeedAsync(WebhookReceiver receiver)
     {
         await Expect.UntilAsync("the last message arrives as sent and as missed", () =>
-            Task.FromResult(receiver.At("/feed").Count(request => request.Value["body"]!["data"]?["system"] is not null) == 2));
+            Task.FromResult(receiver.At("/feed").Count(request => request.Value["body"]!["data"]?["system"] is not null)),
+            count => count == 2);
         var requests = receiver.At("/feed");
         Expect.Contains(requests.Select(request => $"{request.Value["body"]!["type"]}"), Types);
         Expect.True(requests.TrueForAll(request => (bool)request.Value["isSigned"]!), "All requests of the feed are signed");

@@ -34,13 +34,16 @@ internal static class FilesVerb
 
     private static async Task<int> ShowAsync(ParseResult given, FileContents contents, CancellationToken cancel)
     {
-        var stores = Output.List((await new FileInventory(contents).UseAsync().ConfigureAwait(false)).Select(use => new JsonObject
+        var inventory = new FileInventory(contents);
+        var lost = await inventory.WithoutContentAsync().CountAsync(cancel).ConfigureAwait(false);
+        var stores = Output.List((await inventory.UseAsync().ConfigureAwait(false)).Select(use => new JsonObject
         {
             ["store"] = use.Store,
             ["files"] = use.Files,
             ["bytes"] = use.Bytes,
             ["borrowed"] = use.Borrowed,
             ["leftovers"] = use.Leftovers,
+            ["lost"] = use.Store == DatabaseFileStore.Called && lost > 0 ? lost : null,
         }));
         Output.Of(given).ShowTables(new JsonObject { ["stores"] = stores });
         return 0;

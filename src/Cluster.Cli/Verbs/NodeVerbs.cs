@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorCluster.Diagnostics;
 
 namespace ActorCluster.Cli.Verbs;
 
@@ -11,7 +12,7 @@ internal static class NodeVerbs
     {
         View("nodes", "Shows nodes with mode, health and load; controllers; moves."),
         View("usage", "Shows each node's version, clients, messages, latency, CPU, memory and disk; the databases; the last backup."),
-        View("tasks", "Shows each background task with its node, its last success and its last error."),
+        Tasks(),
         View("rooms", "Shows where rooms are, since when, where they were, and why.", Paged()),
         View("conferences", "Shows the same for the audio and video of conferences, with their servers, relays and links.", Paged()),
         View("events", "Shows cluster events, and the evidence on which nodes were downed.", Limit()),
@@ -29,6 +30,15 @@ internal static class NodeVerbs
         UserVerb.Make(View("erasures", "Shows the newest erasures, and how far they are.", Limit())),
         Bundle(),
     }.Select(NodeCall.WithOptions);
+
+    private static Command Tasks() => Verb(
+        "tasks", "Shows each background task with its node, its last success and its last error; exits with 1 if one fails.", [],
+        async (given, asked) =>
+        {
+            var view = await new NodeCall(given).ViewAsync("tasks", asked).ConfigureAwait(false);
+            Output.Of(given).ShowTables(view);
+            return view["tasks"] is JsonArray tasks && tasks.Any(task => (string?)task?["state"] == TaskTable.Failing) ? 1 : 0;
+        });
 
     private static Command Jobs()
     {

@@ -58,7 +58,7 @@ internal static class StatusVerb
         if (!store.Tables.Contains(TaskTable.Name)) return [];
         var up = members.Where(member => (string?)member!["status"] == "up").Select(member => (string?)member!["name"]).ToHashSet();
         var tasks = await new TaskTable(store.Address, store.Db).ReadAsync().ConfigureAwait(false);
-        tasks.RemoveAll(task => !up.Contains((string?)task!["node"]));
+        tasks.RemoveAll(task => (string?)task!["state"] != TaskTable.Unhosted && !up.Contains((string?)task["node"]));
         return tasks;
     }
 }

@@ -1,5 +1,8 @@
 using System.CommandLine;
+using System.IO.Compression;
 using System.Text.Json.Nodes;
+using ActorCluster.Files;
+using ActorCluster.UserData;
 
 namespace ActorCluster.Cli.Verbs;
 
@@ -20,7 +23,16 @@ internal static class UserVerb
         {
             var path = given.GetRequiredValue(file);
             await new NodeCall(given).DownloadAsync($"export?of={Uri.EscapeDataString(given.GetRequiredValue(user))}", path).ConfigureAwait(false);
-            Output.Of(given).Show(new JsonObject { ["file"] = path }, people => people.Line(path));
+            await using var zip = await ZipFile.OpenReadAsync(path, CancellationToken.None).ConfigureAwait(false);
+            var lost = zip.Entries.Count(ExportJson.IsLost);
+            var json = new JsonObject { ["file"] = path };
+            if (lost > 0) json["lost"] = lost;
+            Output.Of(given).Show(json, people =>
+            {
+                people.Line(path);
+                if (lost > 0) people.Line($"{lost:N0} files are lost, and are empty in the export. {FileInventory.PutBackAdvice}");
+            });
+            return lost == 0 ? 0 : 1;
         });
         return verb;
     }

@@ -63,7 +63,10 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
     {
         var traces = new UserTraces(node.Store, new StoreReader(node.Store, connectionsMax: 1), user);
         var isStored = await HostException.OfStoreAsync(() => traces.AnyAsync(cancel)).WaitAsync(cancel).ConfigureAwait(false);
-        if (!isStored && !await IsOnlineAsync(user).ConfigureAwait(false)) throw new UnknownUserException(user);
+        if (isStored || await IsOnlineAsync(user).ConfigureAwait(false)) return;
+
+        // After a restore, a store can have the files of a user whom the database has never seen.
+        throw new UnknownUserException(user, await rooms.Journal.Files.Contents.Strays.RemainsAsync(cancel).ConfigureAwait(false));
     }
 
     private async Task<bool> IsOnlineAsync(string user)

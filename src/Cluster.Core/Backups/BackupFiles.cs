@@ -66,8 +66,18 @@ internal sealed class BackupFiles(string folder)
     /// <exception cref="BackupException">A file is missing or has changed.</exception>
     public async Task VerifyAsync(BackedUpFiles expected, CancellationToken cancel)
     {
-        await ExpectAsync(_index, expected.Sha256, cancel).ConfigureAwait(false);
-        foreach (var (id, hash) in Entries) await ExpectAsync(PathOf(id), hash, cancel).ConfigureAwait(false);
+        if (await DamageOfAsync(_index, expected.Sha256, cancel).ConfigureAwait(false) is { } ofIndex)
+            throw new BackupException($"{ofIndex} Take another backup.");
+        var damaged = new FileTally();
+        foreach (var (id, hash) in Entries)
+        {
+            if (await DamageOfAsync(PathOf(id), hash, cancel).ConfigureAwait(false) is { } damage) damaged.Skip(damage);
+        }
+
+        if (damaged.Skipped == 0) return;
+        throw new BackupException(
+            $"{string.Join(" ", damaged.Problems)} In all, {damaged.Skipped} of its {expected.Count} files are damaged; "
+            + "the others can be restored. Take another backup.");
     }
 
     /// <summary>Runs work on the file stores, and throws their failures as those of the backup.</summary>
@@ -106,11 +116,11 @@ internal sealed class BackupFiles(string folder)
     private static async Task<string> HashOfAsync(Stream content, CancellationToken cancel) =>
         Convert.ToHexStringLower(await SHA256.HashDataAsync(content, cancel).ConfigureAwait(false));
 
-    private static async Task ExpectAsync(string file, string hash, CancellationToken cancel)
-    {
-        if (await HasHashAsync(file, hash, cancel).ConfigureAwait(false)) return;
-        throw new BackupException($"{file} {(File.Exists(file) ? "has changed since it was made" : "is missing")}. Take another backup.");
-    }
+    /// <summary>Null for a file that has that hash.</summary>
+    private static async Task<string?> DamageOfAsync(string file, string hash, CancellationToken cancel) =>
+        await HasHashAsync(file, hash, cancel).ConfigureAwait(false) ? null
+        : File.Exists(file) ? $"{file} has changed since it was made."
+        : $"{file} is missing.";
 
     /// <summary>Returns its line of the index; empty if it cannot be read, or has been deleted.</summary>
     private async Task<string> CopyAsync(FileContents contents, StoredFile file, FileTally tally, CancellationToken cancel)

@@ -17,6 +17,10 @@ internal abstract class BackupMethod
     /// <exception cref="BackupException">The copy is damaged.</exception>
     public abstract Task VerifyAsync(Backup backup, CancellationToken cancel);
 
+    /// <summary>Reads all pieces that a backup's database has of these files, in any order.</summary>
+    /// <exception cref="BackupException">The copy cannot be read.</exception>
+    public abstract Task ReadPiecesAsync(Backup backup, IReadOnlySet<string> files, Action<FilePiece> found, CancellationToken cancel);
+
     /// <summary>Whether an earlier run has restored this backup's tables, so that only files are left. It changes nothing.</summary>
     /// <exception cref="BackupException">Something else is there.</exception>
     public abstract Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store);

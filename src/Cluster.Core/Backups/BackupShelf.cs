@@ -107,14 +107,7 @@ internal sealed class BackupShelf(string folder)
             if (await BackupFiles.HasHashAsync(copies.PathOf(id), hash, default).ConfigureAwait(false)) sound.Add(id);
         }
 
-        // A backup of 0.3.0 does not say which files its database has, so it may have all that are older.
-        var madeAt = backup.Manifest.MadeAt.ToUnixTimeMilliseconds();
-        var inside = new DatabaseFileList(backup.Folder).Ids?.Where(wanted.Contains).ToList()
-            ?? (backup.Manifest.Rows.GetValueOrDefault("ac_file_part") > 0
-                ? [.. unsaved.Where(file => file.At <= madeAt).Select(file => file.Id)]
-                : []);
-        if (inside.Count > 0 && await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, default).ConfigureAwait(false))
-            sound.UnionWith(inside);
+        sound.UnionWith(await new DatabaseFileCopies(backup).AmongAsync(unsaved, default).ConfigureAwait(false));
         return unsaved.RemoveAll(file => sound.Contains(file.Id));
     }
 

@@ -10,50 +10,74 @@ namespace ActorCluster.Backups;
 /// <param name="tally">Counts the files that are back, and as skipped those of which no backup has a sound copy.</param>
 internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> backups, FileTally tally)
 {
+    private readonly Dictionary<string, (StoredFile File, string Why)> _lost = [];
+
     /// <summary>Whether it reads each file whole, to find those that differ from their backup. Otherwise it reads the last byte.</summary>
     public bool ComparesContents { get; init; } = true;
 
     /// <exception cref="HostException">The database or a store has failed.</exception>
+    /// <exception cref="BackupException">A backup's database cannot be read.</exception>
     public async Task RunAsync(CancellationToken cancel)
     {
+        await FindLostAsync(cancel).ConfigureAwait(false);
+        tally.Begin("putting files back", _lost.Count);
+
+        // The plain copies come first: they have a hash of their own, and need no program of PostgreSQL.
+        foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromFolderAsync(backup, cancel).ConfigureAwait(false);
+        foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromDatabaseAsync(backup, cancel).ConfigureAwait(false);
+        foreach (var (_, why) in _lost.Values) tally.Skip(why);
+    }
+
+    private async Task FindLostAsync(CancellationToken cancel)
+    {
         var hashes = BackupFiles.HashesIn(ComparesContents ? backups : []);
-        Dictionary<string, (StoredFile File, string Why)> lost = [];
         var read = 0L;
         await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
         {
             cancel.ThrowIfCancellationRequested();
             tally.Begin($"looking for lost files, after {read++:N0} files");
             if (!await IsSoundAsync(file, hashes.GetValueOrDefault(file.Id), cancel).ConfigureAwait(false))
-                lost[file.Id] = (file, $"No backup has the file {file.Id}, unless it is inside its database.");
+                _lost[file.Id] = (file, $"No backup has a sound copy of the file {file.Id}.");
         }
-
-        tally.Begin("putting files back", lost.Count);
-        foreach (var copies in backups.Select(backup => new BackupFiles(backup.Folder)).TakeWhile(_ => lost.Count > 0))
-        {
-            foreach (var (id, hash) in copies.Entries.Where(entry => lost.ContainsKey(entry.Id)))
-            {
-                var file = lost[id].File;
-                if (await TryPutBackAsync(file, copies.PathOf(id), hash, cancel).ConfigureAwait(false)) lost.Remove(id);
-                else lost[id] = (file, $"The copy {copies.PathOf(id)} is missing or has changed.");
-            }
-        }
-
-        foreach (var (_, why) in lost.Values) tally.Skip(why);
     }
 
     private async Task<bool> IsSoundAsync(StoredFile file, string? hash, CancellationToken cancel) => hash is null
         ? await contents.CheckAsync(file, cancel).ConfigureAwait(false) is null
         : await BackupFiles.IsSoundAsync(contents, file, hash, cancel).ConfigureAwait(false);
 
-    private async Task<bool> TryPutBackAsync(StoredFile file, string copy, string hash, CancellationToken cancel)
+    private async Task FromFolderAsync(Backup backup, CancellationToken cancel)
     {
-        if (!await BackupFiles.HasHashAsync(copy, hash, cancel).ConfigureAwait(false)) return false;
+        var copies = new BackupFiles(backup.Folder);
+        foreach (var (id, hash) in copies.Entries.Where(entry => _lost.ContainsKey(entry.Id)))
+        {
+            var copy = copies.PathOf(id);
+            if (!await BackupFiles.HasHashAsync(copy, hash, cancel).ConfigureAwait(false))
+            {
+                _lost[id] = (_lost[id].File, $"The copy {copy} is missing or has changed.");
+                continue;
+            }
 
+            await using var content = File.OpenRead(copy);
+            await PutBackAsync(_lost[id].File, content, cancel).ConfigureAwait(false);
+        }
+    }
+
+    private async Task FromDatabaseAsync(Backup backup, CancellationToken cancel)
+    {
+        var copies = new DatabaseFileCopies(backup);
+        var uploads = await new FileInventory(contents).UploadsAsync().Where(file => _lost.ContainsKey(file.Id)).ToListAsync(cancel)
+            .ConfigureAwait(false);
+        var inside = (await copies.AmongAsync(uploads, cancel).ConfigureAwait(false)).ConvertAll(id => _lost[id].File);
+        await foreach (var (file, content) in copies.ReadAsync(inside, cancel).ConfigureAwait(false))
+            await PutBackAsync(file, content, cancel).ConfigureAwait(false);
+    }
+
+    private async Task PutBackAsync(StoredFile file, Stream content, CancellationToken cancel)
+    {
         // The files of a store that was forgotten count as those of the database.
         var target = file.Store == DatabaseFileStore.Called ? contents.Stores.Preferred : contents.Stores.Named(file.Store);
-        await using var content = File.OpenRead(copy);
         await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
+        _lost.Remove(file.Id);
         tally.Count(file.Bytes);
-        return true;
     }
 }

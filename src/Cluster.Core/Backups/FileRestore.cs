@@ -27,19 +27,15 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// <exception cref="BackupException">The store has another cluster's files, or is not the one of the earlier run.</exception>
     public async Task PrepareAsync(bool hasTables, CancellationToken cancel)
     {
+        if (!adopts && !hasTables && backup.Manifest.Format < Manifest.WithFileStores)
+            await ExpectUnusedAsync(cancel).ConfigureAwait(false);
         if (Target is null) return;
         var isBegun = hasTables && await ExpectSameStoreAsync(Target).ConfigureAwait(false);
         if (Target is not GuardedFileStore target) return;
         var isInUse = hasTables
             ? await contents.Strays.HasForeignAsync(target, cancel).ConfigureAwait(false)
-            : await target.KeysAsync(cancel).AnyAsync(cancel).ConfigureAwait(false);
-        if (isInUse)
-        {
-            throw new BackupException(
-                $"The file store '{target.Name}' already has files, which no deletion or erasure would reach after this restore. Give an "
-                + "empty folder or prefix. Or, if the backup was made from this very store and its cluster is retired, add --adopt.");
-        }
-
+            : await HasFilesAsync(target, cancel).ConfigureAwait(false);
+        if (isInUse) throw InUse(target);
         if (!isBegun) _mark = await target.BeginMarkingAsync().ConfigureAwait(false);
     }
 
@@ -62,6 +58,27 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
 
         await contents.Owners.UnsealAsync().ConfigureAwait(false);
         Borrowed = (await new FileInventory(contents).UseAsync().ConfigureAwait(false)).Sum(use => use.Borrowed);
+    }
+
+    private static ValueTask<bool> HasFilesAsync(GuardedFileStore store, CancellationToken cancel) =>
+        store.KeysAsync(cancel).AnyAsync(cancel);
+
+    private static BackupException InUse(GuardedFileStore store) => new(
+        $"The file store '{store.Name}' already has files, which no deletion or erasure would reach after this restore. Give an "
+        + "empty folder or prefix. Or, if the backup was made from this very store and its cluster is retired, add --adopt.");
+
+    /// <summary>For a backup from before the first object. The store may have those that were uploaded afterwards.</summary>
+    private async Task ExpectUnusedAsync(CancellationToken cancel)
+    {
+        try
+        {
+            if (contents.Stores.Preferred is GuardedFileStore store && await HasFilesAsync(store, cancel).ConfigureAwait(false))
+                throw InUse(store);
+        }
+        catch (HostException)
+        {
+            // This restore needs nothing of the store. Nodes report that it fails, and then its unknown objects.
+        }
     }
 
     /// <summary>Whether an earlier run has written objects. In another place, nothing would ever delete them.</summary>

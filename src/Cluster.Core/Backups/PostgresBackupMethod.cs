@@ -1,3 +1,5 @@
+using System.Globalization;
+using ActorCluster.Files;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
@@ -30,6 +32,21 @@ internal sealed class PostgresBackupMethod : BackupMethod
 
     public override Task VerifyAsync(Backup backup, CancellationToken cancel) =>
         PostgresTools.RunAsync("pg_restore", null, ["--file=-", backup.Copy], cancel);
+
+    /// <summary>The program prints the table as the text of a <c>COPY</c>: a row a line, with tabs between its columns.</summary>
+    public override Task ReadPiecesAsync(Backup backup, IReadOnlySet<string> files, Action<FilePiece> found, CancellationToken cancel) =>
+        PostgresTools.ReadAsync(
+            "pg_restore", ["--data-only", $"--table={FileTables.PiecesName}", "--file=-", backup.Copy],
+            async output =>
+            {
+                using var lines = new StreamReader(output);
+                while (await lines.ReadLineAsync(cancel).ConfigureAwait(false) is { } line)
+                {
+                    if (line.Split('\t') is [var file, var part, var data] && files.Contains(file))
+                        found(new FilePiece(file, int.Parse(part, CultureInfo.InvariantCulture), ByteaText.Decode(data)));
+                }
+            },
+            cancel);
 
     public override async Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store)
     {

@@ -18,7 +18,8 @@ internal static partial class PostgresTools
     {
         var server = ((NpgsqlConnection)store.Db.Connection).PostgreSqlVersion.Major;
         using var said = new MemoryStream();
-        await RunAsync(new ProcessStartInfo(program, ["--version"]), said, cancel).ConfigureAwait(false);
+        await RunAsync(new ProcessStartInfo(program, ["--version"]), output => output.CopyToAsync(said, cancel), cancel)
+            .ConfigureAwait(false);
         var found = MajorVersion().Match(System.Text.Encoding.UTF8.GetString(said.ToArray())).Groups[1].Value;
         return found == server.ToString(CultureInfo.InvariantCulture) ? server : throw new BackupException(
             $"{program} has version {found} and the server {server}, so the backup could not be restored. " +
@@ -46,11 +47,16 @@ internal static partial class PostgresTools
             foreach (var elsewhere in (string[])["PGSERVICE", "PGHOSTADDR"]) start.Environment.Remove(elsewhere);
         }
         FaultPoints.Pass("run", program);
-        await RunAsync(start, Stream.Null, cancel).ConfigureAwait(false);
+        await RunAsync(start, output => output.CopyToAsync(Stream.Null, cancel), cancel).ConfigureAwait(false);
         FaultPoints.Pass("after run", program);
     }
 
-    private static async Task RunAsync(ProcessStartInfo start, Stream output, CancellationToken cancel)
+    /// <summary>Runs a program that needs no server, and passes its output to a reader.</summary>
+    /// <inheritdoc cref="RunAsync(string, WholeStore?, string[], CancellationToken)" path="/exception" />
+    public static Task ReadAsync(string program, string[] arguments, Func<Stream, Task> read, CancellationToken cancel) =>
+        RunAsync(new ProcessStartInfo(program, arguments), read, cancel);
+
+    private static async Task RunAsync(ProcessStartInfo start, Func<Stream, Task> read, CancellationToken cancel)
     {
         var program = start.FileName;
         start.RedirectStandardError = true;
@@ -60,7 +66,7 @@ internal static partial class PostgresTools
             using var process = Process.Start(start)!;
             using var ending = cancel.Register(process.Kill);
             var said = process.StandardError.ReadToEndAsync(cancel);
-            await process.StandardOutput.BaseStream.CopyToAsync(output, cancel).ConfigureAwait(false);
+            await using (var output = process.StandardOutput.BaseStream) await read(output).ConfigureAwait(false);
             await process.WaitForExitAsync(cancel).ConfigureAwait(false);
             if (process.ExitCode != 0) throw new BackupException($"{program} ended with {process.ExitCode}: {(await said.ConfigureAwait(false)).ReplaceLineEndings(" ").Trim()}");
         }

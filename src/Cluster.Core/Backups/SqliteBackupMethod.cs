@@ -24,6 +24,23 @@ internal sealed class SqliteBackupMethod : BackupMethod
         await copy.ExpectAsync(backup.Manifest.Rows).ConfigureAwait(false);
     }
 
+    public override async Task ReadPiecesAsync(
+        Backup backup, IReadOnlySet<string> files, Action<FilePiece> found, CancellationToken cancel)
+    {
+        using var copy = await WholeStore.OfFileAsync(backup.Copy).ConfigureAwait(false);
+        foreach (var file in files)
+        {
+            await copy.Db.ReadAsync(
+                row =>
+                {
+                    cancel.ThrowIfCancellationRequested();
+                    found(new FilePiece(file, row.GetInt32(0), row.GetFieldValue<byte[]>(1)));
+                    return true;
+                },
+                $"SELECT part, data FROM {FileTables.PiecesName} WHERE file = @file", ("file", file)).ConfigureAwait(false);
+        }
+    }
+
     public override async Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store)
     {
         var file = SqliteEngine.PathOf(store);

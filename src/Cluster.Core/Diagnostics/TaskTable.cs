@@ -9,6 +9,10 @@ namespace ActorCluster.Diagnostics;
 internal sealed class TaskTable(StoreAddress store, StoreSession db)
 {
     public const string Name = "ac_task";
+    public const string Failing = "failing";
+
+    /// <summary>The state of the backups once no running node has a folder for them. No node would report them then.</summary>
+    public const string Unhosted = "unhosted";
 
     private readonly string _tasks = store.Table(Name);
     private readonly string _members = $"SELECT id FROM {store.Table("ac_life")} WHERE state = 'In'";
@@ -43,7 +47,11 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
             {
                 ["task"] = row.GetString(0),
                 ["node"] = row.GetString(1),
-                ["state"] = row.GetInt32(2) == 1 ? "failing" : row.GetInt64(6) > 0 ? "running" : row.GetInt64(3) > 0 ? "ok" : "waiting",
+                ["state"] = row.GetString(1).Length == 0 ? Unhosted
+                    : row.GetInt32(2) == 1 ? Failing
+                    : row.GetInt64(6) > 0 ? "running"
+                    : row.GetInt64(3) > 0 ? "ok"
+                    : "waiting",
                 ["since"] = TimeOf(row.GetInt64(6)),
                 ["lastSuccess"] = TimeOf(row.GetInt64(3)),
                 ["lastFailure"] = TimeOf(row.GetInt64(4)),
@@ -53,7 +61,12 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
             SELECT name, node, is_failing, succeeded_at, failed_at, error, running_since
             FROM {_tasks}
             WHERE life IN ({_members})
-            ORDER BY name, node
+            UNION ALL
+            SELECT name, '', 0, 0, 0, '', 0
+            FROM {store.Table("ac_controller")}
+            WHERE name = 'backup'
+                AND name NOT IN (SELECT name FROM {store.Table("ac_controller_host")} WHERE life IN ({_members}))
+            ORDER BY 1, 2
             """).ConfigureAwait(false),
     ];
 

@@ -92,7 +92,9 @@ internal sealed class FileContents : IDisposable
     }
 
     /// <summary>The problem of a file whose content is missing or too short, unlike one that a retry may read.</summary>
-    public static string Lost(StoredFile file) => $"The file store '{file.Store}' has lost the content of the file {file.Id}.";
+    public static string Lost(StoredFile file) => file.Store == DatabaseFileStore.Called
+        ? $"Neither the database nor another store has the content of the file {file.Id}."
+        : $"The file store '{file.Store}' has lost the content of the file {file.Id}.";
 
     /// <summary>Passes a file's content to a reader, for work that must go on after one bad file.</summary>
     /// <returns>Why the content cannot be read; null if it was, or if the file has been deleted.</returns>
@@ -149,7 +151,7 @@ internal sealed class FileContents : IDisposable
     private async Task<(string Key, IFileStore Store)> LocateAsync(string file) => await Tables.ReadAsync(
         $"SELECT id, store FROM {Tables.Objects} WHERE file = @file AND state = {ObjectState.Current}",
         row => (Key: row.GetString(0), Store: row.GetString(1)), ("file", file)).ConfigureAwait(false) is [var found, ..]
-        ? (found.Key, Stores.Named(found.Store))
+        ? (found.Key, Stores.Recorded(found.Store))
         : (file, Stores.Database);
 
     private async Task WriteObjectAsync(string file, Stream content, long length, GuardedFileStore target, CancellationToken cancel)

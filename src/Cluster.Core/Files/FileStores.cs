@@ -45,6 +45,13 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     public IFileStore Named(string name) =>
         Find(name) ?? throw new HostException(HostFailure.StoreUnavailable, $"The file store '{name}' is not configured here; {Advice}");
 
+    /// <summary>The same for a store that the database names, and that may be gone.</summary>
+    /// <inheritdoc cref="Named" path="/exception" />
+    public IFileStore Recorded(string name) => Find(name) ?? throw new HostException(
+        HostFailure.StoreUnavailable, $"The file store '{name}' is not configured here; {Advice} {ForgetAdvice(name)}");
+
+    public static string ForgetAdvice(string name) => $"If it is gone for good, run: actorcluster files forget {name}";
+
     public void Dispose() => (_s3 as IDisposable)?.Dispose();
 
     private string Advice =>

@@ -89,7 +89,7 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
         if (failedStores.Count > 0)
         {
             var (store, failure) = failedStores.First();
-            var advice = $"If it is gone for good, run: actorcluster files forget {store}";
+            var advice = FileStores.ForgetAdvice(store);
             var hasAdvice = failure.Message.Contains("files forget", StringComparison.Ordinal);
             throw new HostException(HostFailure.StoreUnavailable, hasAdvice ? failure.Message : $"{failure.Message} {advice}");
         }

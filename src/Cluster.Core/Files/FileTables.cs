@@ -11,6 +11,7 @@ namespace ActorCluster.Files;
 internal sealed class FileTables(StoreAddress store) : IDisposable
 {
     public const string FilesName = "ac_file";
+    public const string PiecesName = "ac_file_part";
     public const string ObjectsName = "ac_file_object";
     public const string MarkersName = "ac_file_marker";
     public const string OwnersName = "ac_file_owner";
@@ -29,7 +30,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     public string Files { get; } = store.Table(FilesName);
 
     /// <summary>The content of each file that has no current object.</summary>
-    public string Pieces { get; } = store.Table("ac_file_part");
+    public string Pieces { get; } = store.Table(PiecesName);
 
     /// <summary>A row for each object in another store, from before it is written until it is deleted.</summary>
     public string Objects { get; } = store.Table(ObjectsName);
@@ -52,7 +53,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
         $"CREATE INDEX IF NOT EXISTS {FilesName}_message ON {store.Table(FilesName)}(room, message)",
         $"CREATE INDEX IF NOT EXISTS {FilesName}_waiting ON {store.Table(FilesName)}(user_name) WHERE message <= 0",
         $"""
-        CREATE TABLE IF NOT EXISTS {store.Table("ac_file_part")}(
+        CREATE TABLE IF NOT EXISTS {store.Table(PiecesName)}(
             file TEXT NOT NULL, part INTEGER NOT NULL, data {store.Sql.BlobType} NOT NULL, PRIMARY KEY(file, part))
         """,
     ];

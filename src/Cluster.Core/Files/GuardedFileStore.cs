@@ -157,6 +157,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             ? "It does not answer"
             : StoreErrors.WithCauses(cause).Replace(", see inner exception", "").TrimEnd('.');
         var advice = IsOfTls(cause) ? " Check that its port speaks HTTPS, and that this machine trusts its certificate." : "";
+        if ((store as IListedFileStore)?.CodeOf(cause) is { } code) reason += $" ({code})";
         return $"The file store '{Name}' {what}: {reason}.{advice}";
     }
 

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
@@ -12,12 +13,19 @@ internal static class ExportJson
     private const int NameBytesMax = 255;
 
     private const int ExtensionBytesMax = 32;
+    private const string LostEnding = ".lost";
 
     /// <summary>Where a file lies in the export. The name must be legal on every system.</summary>
     /// <param name="file">The file.</param>
-    /// <param name="ending">Appended to its name.</param>
-    public static string PathOf(RoomFile file, string ending = "") =>
-        $"files/{file.Id}/{Shortened(string.Concat(file.Name.Select(c => "<>:\"|?*".Contains(c) ? '_' : c)) + ending)}";
+    /// <param name="isLost">Its entry is empty, and has another ending.</param>
+    public static string PathOf(RoomFile file, bool isLost = false)
+    {
+        var name = string.Concat(file.Name.Select(c => "<>:\"|?*".Contains(c) ? '_' : c));
+        return $"files/{file.Id}/{Shortened(isLost ? name + LostEnding : name)}";
+    }
+
+    /// <summary>No upload is empty, so this tells a lost file from one that has that ending by itself.</summary>
+    public static bool IsLost(ZipArchiveEntry entry) => entry.Length == 0 && entry.Name.EndsWith(LostEnding, StringComparison.Ordinal);
 
     public static void WriteRoom(Utf8JsonWriter json, string room, string user)
     {
@@ -27,7 +35,7 @@ internal static class ExportJson
     }
 
     /// <summary>Unlike in an item, an act has a capital letter, a reply is also in <c>of</c>, and <c>files</c> lists paths.</summary>
-    public static void WriteEvent(Utf8JsonWriter json, string room, RoomItem item)
+    public static void WriteEvent(Utf8JsonWriter json, string room, RoomItem item, IReadOnlySet<string>? lostFiles = null)
     {
         var facts = item.Event.Describe();
         json.WriteStartObject();
@@ -40,7 +48,7 @@ internal static class ExportJson
         if (facts.Files.Count > 0)
         {
             json.WriteStartArray("files");
-            foreach (var file in facts.Files) json.WriteStringValue(PathOf(file));
+            foreach (var file in facts.Files) json.WriteStringValue(PathOf(file, lostFiles?.Contains(file.Id) == true));
             json.WriteEndArray();
             facts.WriteFiles(json, "attachments");
         }

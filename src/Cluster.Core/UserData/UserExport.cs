@@ -15,9 +15,16 @@ internal sealed class UserExport(string user, RoomJournal journal)
     private static readonly JsonWriterOptions s_readable = new() { Indented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
+    private readonly HashSet<string> _lost = [];
 
     public async Task WriteAsync(Stream target, CancellationToken cancel)
     {
+        // First, because the messages name each file by its path, and a file that is cut short would break the whole export.
+        await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false))
+        {
+            if (!await IsWholeAsync(file, cancel).ConfigureAwait(false)) _lost.Add(file.Id);
+        }
+
         // Not disposed after a failure: that would finish the file, and a part would look like the whole.
         var zip = new ZipArchive(target, ZipArchiveMode.Create, leaveOpen: true);
         await AddAsync(zip, "profile.json", WriteProfileAsync).ConfigureAwait(false);
@@ -34,16 +41,19 @@ internal sealed class UserExport(string user, RoomJournal journal)
         await write(json).ConfigureAwait(false);
     }
 
+    /// <exception cref="HostException">A retry may be able to read it.</exception>
+    private async Task<bool> IsWholeAsync(RoomFile file, CancellationToken cancel)
+    {
+        if (await new FileInventory(journal.Files.Contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored) return false;
+        if (await journal.Files.Contents.CheckAsync(stored, cancel).ConfigureAwait(false) is not { } problem) return true;
+        return problem == FileContents.Lost(stored) ? false : throw new HostException(HostFailure.StoreUnavailable, problem);
+    }
+
     private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
-        // Before the entry has its name: a file that is cut short would break the whole export.
-        var stored = await new FileInventory(journal.Files.Contents).FindAsync(file.Id).ConfigureAwait(false);
-        var problem = stored is null ? null : await journal.Files.Contents.CheckAsync(stored, cancel).ConfigureAwait(false);
-        if (problem is not null && problem != FileContents.Lost(stored!)) throw new HostException(HostFailure.StoreUnavailable, problem);
-        var isWhole = stored is not null && problem is null;
-        await using var content = isWhole ? await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false) : null;
-        await using var entry = zip.CreateEntry(
-            ExportJson.PathOf(file, content is null ? ".lost" : ""), CompressionLevel.NoCompression).Open();
+        await using var content =
+            _lost.Contains(file.Id) ? null : await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false);
+        await using var entry = zip.CreateEntry(ExportJson.PathOf(file, isLost: content is null), CompressionLevel.NoCompression).Open();
         try
         {
             await (content ?? Stream.Null).CopyToAsync(entry, cancel).ConfigureAwait(false);
@@ -96,7 +106,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
         while (await rows.NextAsync(position, journal.OldestTicks()).ConfigureAwait(false) is var (found, reached))
         {
             foreach (var row in found.Where(row => Erased.IsOfPresentOwner(row, user, erasedUpTo)))
-                ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq));
+                ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _lost);
             await json.FlushAsync(cancel).ConfigureAwait(false);
             cancel.ThrowIfCancellationRequested();
             position = reached;

@@ -70,6 +70,23 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task Backups_stay_in_the_list_when_no_running_node_makes_them()
+    {
+        await using var net = new TestNet(output)
+        {
+            Settings = (name, options) => options.Backup.Folder = name == "bob" ? Path.Combine(options.Data, "backups") : "",
+        };
+        var nodes = await net.StartInOrderAsync("ann", "bob");
+        await nodes[0].ShowsAsync("tasks", "task node state", "backup bob ok");
+
+        await nodes[1].StopAsync();
+
+        await nodes[0].ShowsAsync("tasks", "task state", "backup unhosted");
+        Assert.Contains(
+            (await ToolTests.JsonAsync("status", "--store", net.Store))["tasks"]!.AsArray(), task => $"{task!["state"]}" == "unhosted");
+    }
+
+    [Fact]
     public async Task An_outage_of_the_database_is_no_failure_of_a_task()
     {
         await using var net = new TestNet(output);

@@ -219,6 +219,27 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         await restored.ExpectAsync(before.Id, 5);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_backup_whose_database_has_the_last_copy_of_a_moved_file_is_kept_and_gives_it_back(bool isOf030)
+    {
+        var site = await NewSite(store: "database").StartAsync();
+        await site.MarkedAsync();
+        var (large, tiny) = (await site.SendAsync(900_000), await site.SendAsync(5));
+        var whole = await site.BackUpAsync();
+        if (isOf030) File.Delete(Path.Combine(whole, "in-database.txt"));
+        await site.RunAsync("files", "move", "--to", Store);
+        await site.TidyLaterAsync();
+        foreach (var key in await ObjectsAsync()) await RemoveAsync(key);
+
+        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 2 files");
+
+        await site.ExpectAsync(large.Id, 900_000);
+        await site.ExpectAsync(tiny.Id, 5);
+    }
+
     [Fact]
     public async Task The_last_copy_of_a_lost_file_is_not_pruned_and_can_be_put_back()
     {

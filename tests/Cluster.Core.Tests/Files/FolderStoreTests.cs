@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Entities;
@@ -157,7 +158,10 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         Assert.Contains(file.Id, (await site.ToolAsync("check")).Said, StringComparison.Ordinal);
         using var export = new MemoryStream();
         await site.Node.Get<IUserData>().ExportAsync("ann", export);
-        Assert.Contains(new ZipArchive(export).Entries, entry => entry.Name.EndsWith(".pdf.lost", StringComparison.Ordinal));
+        var zip = new ZipArchive(export);
+        var lost = Assert.Single(zip.Entries, entry => entry.Name.EndsWith(".pdf.lost", StringComparison.Ordinal));
+        var messages = JsonNode.Parse(zip.GetEntry("messages.json")!.Open())!.AsArray();
+        Assert.Equal(lost.FullName, (string?)messages[^1]!["files"]![0]);
     }
 
     [Fact]
@@ -292,7 +296,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     }
 
     [Fact]
-    public async Task A_missing_piece_of_a_file_in_the_database_is_found_and_its_backup_is_kept()
+    public async Task A_missing_piece_of_a_file_in_the_database_is_found_and_put_back_from_the_backup_that_is_kept()
     {
         var site = await NewSite(store: "database").StartAsync();
         var file = await site.SendAsync(900_000);
@@ -303,6 +307,8 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         for (var night = 0; night < 2; night++)
             await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", file.Id);
         Assert.Equal(2, Directory.GetDirectories(site.Backups).Length);
+        await site.RunAsync("files", "put-back", site.Backups);
+        await site.ExpectAsync(file.Id, 900_000);
     }
 
     [Fact]
@@ -353,21 +359,56 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await restored.ExpectAsync(files.Item2.Id, 6);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_backup_whose_database_has_the_last_copy_of_a_moved_file_is_kept(bool isOf030)
+    [Fact]
+    public async Task Verify_names_each_damaged_file()
     {
-        var site = await NewSite(store: "database").StartAsync();
-        await site.MarkedAsync();
-        await site.SendAsync(5);
-        var whole = await site.BackUpAsync();
-        if (isOf030) File.Delete(Path.Combine(whole, "in-database.txt"));
-        await site.RunAsync("files", "move", "--to", "folder");
-        await site.TidyLaterAsync();
-        File.Delete((await ObjectsAsync()).Single());
+        var site = await NewSite().StartAsync();
+        var (changed, missing, sound) = (await site.SendAsync(5), await site.SendAsync(6), await site.SendAsync(7));
+        var backup = await site.BackUpAsync();
+        await File.WriteAllBytesAsync(Path.Combine(backup, "files", changed.Id), new byte[5]);
+        File.Delete(Path.Combine(backup, "files", missing.Id));
 
-        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}");
+        var (code, said) = await ToolTests.RunAsync("verify", backup);
+
+        Assert.Equal(1, code);
+        Assert.All([changed.Id, missing.Id, "2 of its 3 files"], text => Assert.Contains(text, said, StringComparison.Ordinal));
+        Assert.DoesNotContain(sound.Id, said, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_store_in_use_is_also_rejected_for_a_backup_from_before_its_first_file()
+    {
+        var site = await NewSite().StartAsync();
+        var backup = await site.BackUpAsync();
+        await site.SendAsync(5, "bob");
+        var restored = NewSite();
+
+        await restored.ExpectToolAsync(["restore", backup], ExitCodes.Refused, "already has files");
+        await restored.RunAsync("restore", backup, "--adopt");
+
+        await restored.StartAsync();
+        var unknown = await Assert.ThrowsAsync<UnknownUserException>(() => restored.Node.Get<IUserData>().EraseAsync("bob"));
+        Assert.Contains("files prune", unknown.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_file_that_a_restore_has_left_in_a_store_that_is_gone_is_put_back_by_the_tools_advice()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        await site.BackUpAsync();
+        var backup = await site.BackUpAsync();
+        File.Delete(Path.Combine(backup, "files", file.Id));
+        var restored = NewSite(store: "database", change: options => options.Folder = "");
+        await restored.ExpectToolAsync(["restore", backup], 1, file.Id);
+
+        await restored.ExpectToolAsync(["files", "put-back", site.Backups], 1, "files forget folder");
+        await restored.ExpectToolAsync(["files", "forget", "folder", "--yes", "--json"], 0, "\"files\":1,", "\"lost\":1");
+        await restored.ExpectToolAsync(["check"], 1, $"Neither the database nor another store has the content of the file {file.Id}");
+        await restored.RunAsync("files", "put-back", site.Backups);
+
+        await restored.StartAsync();
+        await restored.ExpectAsync(file.Id, 5);
     }
 
     [Fact]

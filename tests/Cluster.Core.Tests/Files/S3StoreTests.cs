@@ -18,7 +18,7 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
     protected override FileStoreOptions Options => new() { S3 = servers.S3.OptionsFor($"/{_prefix}/") };
 
     [Theory]
-    [InlineData("secret", "signature")]
+    [InlineData("secret", "403 SignatureDoesNotMatch")]
     [InlineData("address", "refused")]
     public async Task A_bucket_that_cannot_be_used_is_a_warning_with_its_cause_and_the_chat_goes_on(string wrong, string cause)
     {
@@ -65,6 +65,20 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
         await site.ExpectAsync((await site.SendAsync(7)).Id, 7);
         await site.TidyLaterAsync();
         Assert.Equal(2, (await ObjectsAsync()).Count);
+    }
+
+    [Fact]
+    public async Task A_file_is_put_back_from_the_dump_of_a_server_that_escapes_bytes()
+    {
+        var site = await NewSite(store: "database").StartAsync();
+        var file = await site.SendAsync(400_000);
+        await site.AskAsync($"ALTER DATABASE {await site.AskAsync("SELECT current_database()")} SET bytea_output = escape");
+        var backup = await site.BackUpAsync();
+        await site.AskAsync($"DELETE FROM {site.Address.Table("ac_file_part")}");
+
+        await site.RunAsync("files", "put-back", backup);
+
+        await site.ExpectAsync(file.Id, 400_000);
     }
 
     protected override async Task<List<string>> ObjectsAsync()

@@ -121,7 +121,10 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
             await ann.Rooms.SayAsync("raku", "eve", "hello");
             await TestCluster.UntilAsync(
                 "the writers were idle for longer than the server allows",
-                () => server.Execute("SELECT count(*) FROM pg_stat_activity WHERE query LIKE '%ac_file%' AND pid <> pg_backend_pid() AND now() - state_change < '1 s'"),
+                () => server.Execute("""
+                    SELECT count(*) FROM pg_stat_activity
+                    WHERE query LIKE '%ac_file%' AND pid <> pg_backend_pid() AND now() - state_change < '1 s'
+                    """),
                 found => found is 0L);
         }
 

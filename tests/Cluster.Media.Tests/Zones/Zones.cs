@@ -68,7 +68,7 @@ internal sealed class Zones(Offices offices)
         await AtBranch.JoinAsync("kim");
         await Task.WhenAll(AtBranch.UsesAsync("eve", Branch), AtBranch.UsesAsync("kim", Branch));
         await Task.WhenAll(AtBranch.GetsAsync("kim", "ann camera"), AtBranch.GetsAsync("kim", "ann audio"));
-        await UntilAsync("two relays", async () => await offices.MetricAsync(Branch, "media_relays") == 2);
+        await UntilAsync("two relays", () => offices.MetricAsync(Branch, "media_relays"), relays => relays == 2);
         Seen("the branch sees and hears the head office through its own server");
 
         await AtHead.DoAsync("ann", "mute");
@@ -80,8 +80,9 @@ internal sealed class Zones(Offices offices)
         foreach (var width in (int[])[200, 640])
         {
             foreach (var user in (string[])["eve", "kim"]) await AtBranch.ResizeAsync(user, "ann camera", width);
-            await UntilAsync($"a picture for {width} px", async () => await AtBranch.WidthAsync("kim", "ann camera") < 240 == width < 240);
-            await UntilAsync($"the sizes for {width} px", async () => await offices.ForwardersAsync(Head) == (width < 240 ? 2 : 4));
+            await UntilAsync(
+                $"a picture for {width} px", () => AtBranch.WidthAsync("kim", "ann camera"), got => got < 240 == width < 240);
+            await UntilAsync($"the sizes for {width} px", () => offices.ForwardersAsync(Head), count => count == (width < 240 ? 2 : 4));
         }
         Seen("small tiles get the small picture, and the large one stays off the link");
 
@@ -95,7 +96,7 @@ internal sealed class Zones(Offices offices)
             await AtHead.JoinAsync(user, "audio", "screen");
             await Task.WhenAll(AtBranch.GetsAsync("kim", $"{user} screen"), AtBranch.GetsAsync("kim", $"{user} audio"));
             await AtHead.DoAsync("ann", "remove", user);
-            await UntilAsync("the relays end", async () => await offices.MetricAsync(Branch, "media_relays") == 2);
+            await UntilAsync("the relays end", () => offices.MetricAsync(Branch, "media_relays"), relays => relays == 2);
         }
         Seen("the relays of a removed sender end, and the next sender is seen");
     }
@@ -107,7 +108,9 @@ internal sealed class Zones(Offices offices)
         await KillAsync(Head, "head", stays: (AtBranch, "kim", "eve screen"));
 
         await offices.ChangeAsync(Branch, $"iptables -A INPUT -p udp --dport {FirstRelayPort}:{LastRelayPort} -j DROP");
-        await UntilAsync("all use one server", async () => await AtBranch.NodeOfAsync("kim") == await AtHead.NodeOfAsync("ann"));
+        await UntilAsync(
+            "all use one server",
+            async () => (Kim: await AtBranch.NodeOfAsync("kim"), Ann: await AtHead.NodeOfAsync("ann")), nodes => nodes.Kim == nodes.Ann);
         var gaps = await GapsAsync();
         _figures["cutBackSeconds"] = Math.Round(gaps.Max(), 1);
         Seen($"a firewall blocks the relays; all use one server, after {gaps.Max():0.0} s without video");

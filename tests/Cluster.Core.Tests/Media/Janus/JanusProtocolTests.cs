@@ -158,9 +158,12 @@ public sealed class JanusProtocolTests : IAsyncLifetime
 
     private Task SayFromRoomAsync(string data) => _janus.SayAsync($$$"""{"janus":"event","session_id":{{{FakeJanus.Session + 1}}},"sender":{{{FakeJanus.Session + 2}}},"plugindata":{"data":{{{data}}}}}""");
 
-    private static async Task UntilAsync(Func<bool> isSo, string what)
+    private async Task UntilAsync(Func<bool> isSo, string what)
     {
         for (var watch = Stopwatch.StartNew(); !isSo(); await Task.Delay(5))
-            Assert.True(watch.Elapsed < TestCluster.Patience, $"There was not {what} within {TestCluster.Patience}.");
+        {
+            if (watch.Elapsed > TestCluster.Patience)
+                Assert.Fail($"There was not {what} within {TestCluster.Patience}. Found: {_server.Status}, {_heard.LastOrDefault()}");
+        }
     }
 }

@@ -1,0 +1,101 @@
+using System.Runtime.CompilerServices;
+using ActorCluster.Files;
+
+namespace ActorCluster.Backups;
+
+/// <summary>One row of a file that is kept in the database.</summary>
+internal sealed record FilePiece(string File, int Part, byte[] Data);
+
+/// <summary>The files inside a backup's copy of the database. They are read without restoring it.</summary>
+internal sealed class DatabaseFileCopies(Backup backup)
+{
+    /// <summary>A dump has its rows in any order, so they are sorted in a temporary file of this size, or that of one larger file.</summary>
+    private const long StagedBytesMax = 1L << 30;
+
+    /// <summary>
+    /// Those of these files that it has; none if the copy has changed. A backup of 0.3.0 has no list, so it may have any older file.
+    /// </summary>
+    /// <param name="files">Each with the time of its upload in milliseconds since 1970.</param>
+    /// <param name="cancel">Ends it.</param>
+    public async Task<List<string>> AmongAsync(IEnumerable<(string Id, long At)> files, CancellationToken cancel)
+    {
+        if (backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) == 0) return [];
+        var madeAt = backup.Manifest.MadeAt.ToUnixTimeMilliseconds();
+        List<string> inside = new DatabaseFileList(backup.Folder).Ids is { } listed
+            ? [.. listed.Intersect(files.Select(file => file.Id))]
+            : [.. files.Where(file => file.At <= madeAt).Select(file => file.Id)];
+        return inside.Count > 0 && await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false)
+            ? inside
+            : [];
+    }
+
+    /// <summary>Each of these files of which it has all pieces. The stream is at that file's start, and valid until the next one.</summary>
+    /// <exception cref="BackupException">The copy cannot be read.</exception>
+    public async IAsyncEnumerable<(StoredFile File, Stream Content)> ReadAsync(
+        IEnumerable<StoredFile> files, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        foreach (var batch in Batches(files))
+        {
+            await using var stage = NewStage();
+            await BackupMethod.For(backup.IsPostgres)
+                .ReadPiecesAsync(backup, batch.Keys.ToHashSet(), piece => batch[piece.File].Write(piece, stage), cancel)
+                .ConfigureAwait(false);
+            foreach (var staged in batch.Values.Where(staged => staged.IsWhole))
+            {
+                stage.Position = staged.Start;
+                yield return (staged.File, stage);
+            }
+        }
+    }
+
+    private static IEnumerable<Dictionary<string, StagedFile>> Batches(IEnumerable<StoredFile> files)
+    {
+        Dictionary<string, StagedFile> batch = [];
+        var end = 0L;
+        foreach (var file in files)
+        {
+            if (end > 0 && end + file.Bytes > StagedBytesMax)
+            {
+                yield return batch;
+                batch = [];
+                end = 0;
+            }
+
+            batch[file.Id] = new StagedFile(file, end);
+            end += file.Bytes;
+        }
+
+        if (batch.Count > 0) yield return batch;
+    }
+
+    /// <summary>It has users' files, so it must go also if the process is killed. On Unix, it loses its name at once.</summary>
+    private static FileStream NewStage()
+    {
+        var path = Path.GetTempFileName();
+        var options = OperatingSystem.IsWindows() ? FileOptions.DeleteOnClose : FileOptions.None;
+        var stage = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None, bufferSize: 0, options);
+        if (!OperatingSystem.IsWindows()) File.Delete(path);
+        return stage;
+    }
+
+    private sealed class StagedFile(StoredFile file, long start)
+    {
+        private long _written;
+
+        public StoredFile File => file;
+
+        public long Start => start;
+
+        public bool IsWhole => _written == file.Bytes;
+
+        /// <summary>A piece of another length than its place is left out, so that it cannot reach into the next file.</summary>
+        public void Write(FilePiece piece, FileStream stage)
+        {
+            var offset = (long)piece.Part * ForwardStream.PieceBytes;
+            if (offset < 0 || piece.Data.Length != Math.Min(ForwardStream.PieceBytes, file.Bytes - offset)) return;
+            stage.Position = start + offset;
+            stage.Write(piece.Data);
+            _written += piece.Data.Length;
+        }
+    }
+}

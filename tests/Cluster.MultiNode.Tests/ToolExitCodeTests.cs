@@ -1,0 +1,47 @@
+using ActorCluster.Cli;
+using ActorCluster.Client;
+using ActorCluster.MultiNode.Tests.Nodes;
+
+namespace ActorCluster.MultiNode.Tests;
+
+/// <summary>A script must be able to tell from the tool's exit code that something is missing.</summary>
+[Collection(nameof(NodeProcesses))]
+public sealed class ToolExitCodeTests : IAsyncDisposable
+{
+    private readonly SampleCluster _cluster = new(0);
+
+    public ValueTask DisposeAsync() => _cluster.DisposeAsync();
+
+    [Fact]
+    public async Task An_export_that_lacks_a_file_and_a_list_with_a_failing_task_exit_with_1()
+    {
+        var share = Directory.CreateDirectory(_cluster.Folder.At("share")).FullName;
+        await File.WriteAllTextAsync(_cluster.Folder.At("secret"), SampleCluster.Secret);
+        await File.WriteAllTextAsync(_cluster.Folder.At("no folder"), "");
+        _cluster.Nodes.Add(_cluster.Add(
+            "node1", "--Cluster:Files:Store", "folder", "--Cluster:Files:Folder", share,
+            "--Cluster:Backup:Folder", _cluster.Folder.At("no folder/backups")));
+        await _cluster.StartAsync();
+        await using var ann = new ClusterClient(new() { Hosts = [_cluster[0].Clients], User = "ann" });
+        await ann.ConnectAsync();
+        await ann.JoinAsync("lobby");
+        await ann.AttachAsync("lobby", "whole.lost", new MemoryStream([1, 2]));
+        Assert.Equal(0, (await RunAsync("user", "export", "ann", _cluster.Folder.At("whole.zip"))).Code);
+
+        File.Delete(Directory.GetFiles(share, "*", SearchOption.AllDirectories).Single(path => Path.GetFileName(path).Length == 32));
+
+        var (code, said) = await RunAsync("user", "export", "ann", _cluster.Folder.At("part.zip"));
+        Assert.True(code == 1 && said.Contains("1 files are lost", StringComparison.Ordinal), $"{code}: {said}");
+        await Await.UntilAsync(
+            "the list of tasks exits with 1", TimeSpan.FromSeconds(30),
+            async () => await RunAsync("tasks") is (1, var list) && list.Contains("failing", StringComparison.Ordinal),
+            async () => $"{await RunAsync("tasks")}");
+    }
+
+    private async Task<(int Code, string Said)> RunAsync(params string[] words)
+    {
+        using var said = new StringWriter();
+        string[] node = ["--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("secret")];
+        return (await Tool.RunAsync([.. words, .. node], said, said), said.ToString());
+    }
+}
