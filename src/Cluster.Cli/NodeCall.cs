@@ -5,6 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorCluster.Admin;
 using ActorCluster.Common;
+using ActorCluster.Files;
 
 namespace ActorCluster.Cli;
 
@@ -56,27 +57,38 @@ internal sealed class NodeCall(ParseResult given)
         return $"{outcome["done"]}" == "true" ? 0 : 1;
     }
 
-    /// <summary>Saves an answer of any size as a new file. A failure leaves no file.</summary>
+    /// <summary>Saves an answer of any size as a new file, which gets its name once it is whole.</summary>
     public async Task DownloadAsync(string path, string file)
     {
         if (Path.Exists(file)) throw new RefusalException($"{file} exists. Name a new file.");
-        await SendAsync(HttpMethod.Get, path, await TokenAsync().ConfigureAwait(false), save: async content =>
+        await SendAsync(HttpMethod.Get, path, await TokenAsync().ConfigureAwait(false), save: content =>
         {
-            var isMade = false;
-            try
-            {
-                var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-                if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-                await using var target = new FileStream(file, options);
-                isMade = true;
-                await content.CopyToAsync(target).ConfigureAwait(false);
-            }
-            catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException or HttpRequestException)
-            {
-                if (isMade) File.Delete(file);
-                throw new RefusalException($"{file} could not be written: {cause.GetBaseException().Message}");
-            }
+            var tally = new FileTally();
+            tally.Begin($"writing {file}");
+            return new LongWork(given, tally, "Run it again.").RunAsync(cancel => SaveAsync(content, file, cancel));
         }).ConfigureAwait(false);
+    }
+
+    private static async Task SaveAsync(HttpContent content, string file, CancellationToken cancel)
+    {
+        var begun = $"{file}.unfinished";
+        try
+        {
+            File.Delete(begun); // Of a run that was killed.
+            var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+            if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+            await using (var target = new FileStream(begun, options)) await content.CopyToAsync(target, cancel).ConfigureAwait(false);
+            Disk.FlushFile(begun);
+            Disk.Rename(begun, file);
+        }
+        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException or HttpRequestException)
+        {
+            throw new RefusalException($"{file} could not be written: {cause.GetBaseException().Message}");
+        }
+        finally
+        {
+            if (File.Exists(begun)) File.Delete(begun);
+        }
     }
 
     private async Task<string> TokenAsync()

@@ -79,6 +79,23 @@ public sealed class InterruptedToolTests : IAsyncDisposable
         }
     }
 
+    [Fact]
+    public async Task An_export_has_its_name_only_when_it_is_whole_and_on_the_disk()
+    {
+        await FillAsync();
+        await File.WriteAllTextAsync(_cluster.Folder.At("secret"), SampleCluster.Secret);
+        var zip = Path.Combine(Folder("exports"), "ann.zip");
+        string[] export =
+            ["user", "export", "ann", zip, "--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("secret")];
+
+        await FailsAtFsyncAsync(Folder("exports"), export);
+        Assert.Empty(Directory.GetFiles(Folder("exports")));
+        await File.WriteAllTextAsync($"{zip}.unfinished", "of a run that was killed");
+        await SucceedsAsync(export);
+
+        Assert.Equal([zip], Directory.GetFiles(Folder("exports")));
+    }
+
     private static async Task<(int Code, string Said)> RunAsync(string[] words)
     {
         await using var said = new StringWriter();

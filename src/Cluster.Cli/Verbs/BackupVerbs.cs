@@ -64,6 +64,9 @@ internal static class BackupVerbs
             [
                 .. spared.Select(old => $"kept: {old.Backup.Folder}, because no newer backup has {old.Files:N0} of its files"),
                 .. shelf.Warnings,
+                .. given.GetValue(Keep) is not null && shelf.OfOtherOrigins(made) is > 0 and var others
+                    ? (string[])[$"not pruned: {others:N0} backups from before a restore or a move, or of a copy of this database"]
+                    : [],
             ],
             IfIncomplete = $"The backup lacks these files. {FileInventory.PutBackAdvice}",
         });
@@ -98,6 +101,13 @@ internal static class BackupVerbs
         }.RunAsync(async cancel => leftOut = await restore.RunAsync(cancel).ConfigureAwait(false)).ConfigureAwait(false);
 
         await TellOfFilesAsync(given, restore).ConfigureAwait(false);
+        if (files.Stores.Preferred is GuardedFileStore other && backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) > 0)
+        {
+            await given.InvocationConfiguration.Error.WriteLineAsync(
+                $"the files that were in the database stay there. Once nodes run, move them by: actorcluster files move --to {other.Name}")
+                .ConfigureAwait(false);
+        }
+
         var notAudited = await AuditAsync(given, $"restore of {backup.Manifest.MadeAt:u} from {backup.Folder}").ConfigureAwait(false);
         return Told(given, "restored", backup, new Outcome(restore.Tally)
         {
@@ -158,6 +168,7 @@ internal static class BackupVerbs
             people.Line($"{what}: {backup.Folder}, with {events:N0} events up to {at:u}");
             if (backup.Manifest.Files is { } copies)
                 people.Line($"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost");
+            else if (backup.Manifest.Format >= Manifest.WithFileStores) people.Line("files outside the database: left out");
             if (notAudited is not null) people.Line($"not in the audit log: {notAudited}");
             if (leftOut.Count > 0) people.Line($"left out, since they are not this engine's: {string.Join(", ", leftOut)}");
             foreach (var note in outcome.Notes) people.Line(note);

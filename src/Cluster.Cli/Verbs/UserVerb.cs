@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.IO.Compression;
 using System.Text.Json.Nodes;
-using ActorCluster.Files;
 using ActorCluster.UserData;
 
 namespace ActorCluster.Cli.Verbs;
@@ -24,15 +23,15 @@ internal static class UserVerb
             var path = given.GetRequiredValue(file);
             await new NodeCall(given).DownloadAsync($"export?of={Uri.EscapeDataString(given.GetRequiredValue(user))}", path).ConfigureAwait(false);
             await using var zip = await ZipFile.OpenReadAsync(path, CancellationToken.None).ConfigureAwait(false);
-            var lost = zip.Entries.Count(ExportJson.IsLost);
+            var missing = zip.Entries.Count(ExportJson.IsMissing);
             var json = new JsonObject { ["file"] = path };
-            if (lost > 0) json["lost"] = lost;
+            if (missing > 0) json["missing"] = missing;
             Output.Of(given).Show(json, people =>
             {
                 people.Line(path);
-                if (lost > 0) people.Line($"{lost:N0} files are lost, and are empty in the export. {FileInventory.PutBackAdvice}");
+                if (missing > 0) people.Line($"It lacks {missing:N0} files that are lost or unreadable. To see why, run: actorcluster check");
             });
-            return lost == 0 ? 0 : 1;
+            return missing == 0 ? 0 : 1;
         });
         return verb;
     }

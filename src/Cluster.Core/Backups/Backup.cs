@@ -31,10 +31,11 @@ internal sealed record Backup(string Folder, Manifest Manifest)
         if (!tables.Contains("ac_store"))
             throw new BackupException($"No node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database.");
         var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
-        var origin = await store.Engine.IdentityAsync(source.Db, store).ConfigureAwait(false);
+        var origin = await BackupOrigin.OfAsync(source).ConfigureAwait(false);
         var method = BackupMethod.For(store.IsPostgres);
         var server = await method.CheckServerAsync(source, cancel).ConfigureAwait(false);
-        var begun = shelf.Begin(now);
+        using var unfinished = shelf.Begin(now);
+        var begun = unfinished.Folder;
         try
         {
             var copy = Manifest.CopyIn(begun, store.Schema);
@@ -45,20 +46,21 @@ internal sealed record Backup(string Folder, Manifest Manifest)
             tally.Begin("copying the database");
             var sound = inside is null ? [] : await DatabaseFileList.FindAsync(inside, copies.Known, broken, cancel).ConfigureAwait(false);
             var rows = await method.CopyAsync(source, copy, cancel).ConfigureAwait(false);
-            if (inside is not null) await new DatabaseFileList(begun).WriteAsync(inside, sound, cancel).ConfigureAwait(false);
+            var listHash = inside is null ? null : await DatabaseFileList.WriteAsync(begun, inside, sound, cancel).ConfigureAwait(false);
             if (files is not null) await copies.CopyAsync(files, tally, cancel).ConfigureAwait(false);
             var format = rows.GetValueOrDefault(FileTables.ObjectsName) > 0 ? Manifest.WithFileStores : Manifest.First;
             var manifest = new Manifest(
                 format, id, store.Schema, now, Manifest.HashOf(copy), rows, origin, server, copies.SummaryOf(tally));
-            var backup = new Backup(begun, manifest with { BrokenFiles = broken.Skipped });
+            var backup = new Backup(begun, manifest with { BrokenFiles = broken.Skipped, DatabaseFilesSha256 = listHash });
             tally.AddSkipped(broken);
             tally.Begin("verifying the backup");
             await backup.VerifyAsync(cancel).ConfigureAwait(false);
             backup.Manifest.Write(begun);
-            return backup with { Folder = BackupShelf.Finish(begun) };
+            return backup with { Folder = unfinished.Finish() };
         }
         catch
         {
+            unfinished.Dispose();
             BackupShelf.TryDelete(begun); // If it stays, a later backup deletes or names it.
             throw;
         }

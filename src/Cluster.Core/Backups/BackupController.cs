@@ -56,7 +56,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         var now = time.GetUtcNow();
         using var source = await WholeStore.OpenAsync(store).ConfigureAwait(false);
         var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
-        var present = _shelf.Of(id, await store.Engine.IdentityAsync(source.Db, store).ConfigureAwait(false));
+        var present = _shelf.Of(id, await BackupOrigin.OfAsync(source).ConfigureAwait(false));
         var folder = new BackupFolder(store, options.Folder);
         if (_shelf.IsEmpty) _vanished ??= await folder.VanishedAsync(source.Db).ConfigureAwait(false);
 

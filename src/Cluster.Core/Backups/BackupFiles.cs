@@ -36,8 +36,8 @@ internal sealed class BackupFiles(string folder)
     public static Dictionary<string, string> HashesIn(IEnumerable<Backup> backups) => (
         from backup in backups
         let copies = new BackupFiles(backup.Folder)
-        where File.Exists(copies._index) && Manifest.HashOf(copies._index) == backup.Manifest.Files?.Sha256
-        from entry in copies.Entries
+        let isSound = File.Exists(copies._index) && Manifest.HashOf(copies._index) == backup.Manifest.Files?.Sha256
+        from entry in (isSound ? copies.Entries : []).Concat(DatabaseFileList.Of(backup) ?? [])
         select entry).DistinctBy(entry => entry.Id).ToDictionary();
 
     public string PathOf(string id) => Path.Combine(folder, Files, Path.GetFileName(id));
@@ -113,7 +113,7 @@ internal sealed class BackupFiles(string folder)
         return problem is null && found == hash;
     }
 
-    private static async Task<string> HashOfAsync(Stream content, CancellationToken cancel) =>
+    public static async Task<string> HashOfAsync(Stream content, CancellationToken cancel) =>
         Convert.ToHexStringLower(await SHA256.HashDataAsync(content, cancel).ConfigureAwait(false));
 
     /// <summary>Null for a file that has that hash.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using ActorCluster.Common;
 using ActorCluster.Files;
 using ActorCluster.Storage;
 
@@ -9,7 +8,9 @@ namespace ActorCluster.Backups;
 internal sealed class BackupShelf(string folder)
 {
     private const string Time = "yyyy-MM-dd'T'HHmmss.fff'Z'";
-    private const string Unfinished = ".unfinished";
+    private const string Pruned = ".pruned";
+
+    /// <summary>For an unfinished backup whose lock does not tell.</summary>
     private static readonly TimeSpan GivenUpAfter = TimeSpan.FromDays(1);
 
     private List<string> _undeleted = [];
@@ -30,22 +31,17 @@ internal sealed class BackupShelf(string folder)
     /// <summary>Whether it holds no backup of any database.</summary>
     public bool IsEmpty => !Folders("").Any();
 
-    /// <summary>A new folder that only its owner reads: it will hold all messages.</summary>
-    public string Begin(DateTimeOffset now)
-    {
-        _undeleted = [.. Folders(Unfinished).Where(f => now - f.At > GivenUpAfter).Select(f => TryDelete(f.Path)).OfType<string>()];
-        var path = Path.Combine(folder, now.UtcDateTime.ToString(Time, CultureInfo.InvariantCulture) + Unfinished);
-        FaultPoints.Pass("create", path);
-        return PrivateFolder.Create(path);
-    }
+    /// <summary>How many backups of this one's database have another origin, and so are never pruned.</summary>
+    public int OfOtherOrigins(Backup made) =>
+        All.Count(backup => backup.Manifest.Store == made.Manifest.Store) - Of(made.Manifest.Store, made.Manifest.Origin).Count();
 
-    /// <summary>Returns its lasting name.</summary>
-    public static string Finish(string begun)
+    /// <summary>First deletes what killed runs have left, since the new backup may need that space.</summary>
+    public UnfinishedBackup Begin(DateTimeOffset now)
     {
-        foreach (var file in Directory.GetFiles(begun)) Disk.FlushFile(file);
-        foreach (var below in Directory.GetDirectories(begun).Append(begun)) Disk.FlushFolder(below);
-        Disk.Rename(begun, begun[..^Unfinished.Length]);
-        return begun[..^Unfinished.Length];
+        var remnants = Folders(UnfinishedBackup.Ending)
+            .Where(found => now - found.At > GivenUpAfter || UnfinishedBackup.IsAbandoned(found.Path));
+        _undeleted = [.. remnants.Concat(Folders(Pruned)).Select(found => TryDelete(found.Path)).OfType<string>()];
+        return new UnfinishedBackup(Path.Combine(folder, now.UtcDateTime.ToString(Time, CultureInfo.InvariantCulture)));
     }
 
     /// <summary>Deletes an unfinished backup. Returns why it is still there, or null: a remnant must not stop the next backup.</summary>
@@ -72,7 +68,7 @@ internal sealed class BackupShelf(string folder)
         var others = Of(made.Manifest.Store, made.Manifest.Origin).Where(b => b.Manifest.MadeAt != made.Manifest.MadeAt).ToList();
         List<(Backup, long)> spared = [];
         if (others.Count < count) return spared;
-        var saved = new BackupFiles(made.Folder).Ids.Concat(new DatabaseFileList(made.Folder).Ids ?? []).ToHashSet();
+        var saved = new BackupFiles(made.Folder).Ids.Concat(DatabaseFileList.Of(made)?.Select(file => file.Id) ?? []).ToHashSet();
         using var contents = new FileContents(store);
         var unsaved = made.Manifest.Rows.ContainsKey(FileTables.ObjectsName)
             ? await new FileInventory(contents).UploadsAsync().Where(file => !saved.Contains(file.Id)).ToListAsync().ConfigureAwait(false)
@@ -88,8 +84,8 @@ internal sealed class BackupShelf(string folder)
             }
 
             // Half a backup must never have the name of a whole one.
-            Disk.Rename(old.Folder, old.Folder + Unfinished);
-            Disk.DeleteFolder(old.Folder + Unfinished);
+            Disk.Rename(old.Folder, old.Folder + Pruned);
+            Disk.DeleteFolder(old.Folder + Pruned);
         }
 
         return spared;

@@ -12,7 +12,8 @@ namespace ActorCluster.Backups;
 /// <summary>Scheduled backups, if a folder is configured.</summary>
 internal sealed class BackupsFeature : NodeFeature
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("backups", 1, BackupFolder.Statements)];
+    public static readonly IReadOnlyList<Migration> Tables =
+        [new("backups", 1, BackupFolder.Statements), new("restores", 1, BackupOrigin.Statements)];
 
     private readonly BackupController? _backups;
     private TaskRunner? _tasks;

@@ -21,8 +21,8 @@ internal sealed class DatabaseFileCopies(Backup backup)
     {
         if (backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) == 0) return [];
         var madeAt = backup.Manifest.MadeAt.ToUnixTimeMilliseconds();
-        List<string> inside = new DatabaseFileList(backup.Folder).Ids is { } listed
-            ? [.. listed.Intersect(files.Select(file => file.Id))]
+        List<string> inside = DatabaseFileList.Of(backup) is { } listed
+            ? [.. listed.Select(file => file.Id).Intersect(files.Select(file => file.Id))]
             : [.. files.Where(file => file.At <= madeAt).Select(file => file.Id)];
         return inside.Count > 0 && await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false)
             ? inside

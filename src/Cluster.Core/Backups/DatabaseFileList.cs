@@ -3,20 +3,26 @@ using ActorCluster.Files;
 
 namespace ActorCluster.Backups;
 
-/// <summary>The ids of the sound files inside a backup's database, one a line. By it, pruning knows what a backup has.</summary>
-internal sealed class DatabaseFileList(string folder)
+/// <summary>The sound files inside a backup's database: a line for each, with its SHA-256 and its id.</summary>
+internal static class DatabaseFileList
 {
-    private readonly string _path = Path.Combine(folder, "in-database.txt");
+    private const string Name = "in-database.txt";
 
-    /// <summary>Null for a backup of 0.3.0 or older.</summary>
-    public IEnumerable<string>? Ids => File.Exists(_path) ? File.ReadLines(_path) : null;
+    /// <summary>Null for a backup of 0.3.0 or older, and if the list has changed.</summary>
+    public static IEnumerable<(string Id, string Sha256)>? Of(Backup backup)
+    {
+        var path = Path.Combine(backup.Folder, Name);
+        return File.Exists(path) && Manifest.HashOf(path) == backup.Manifest.DatabaseFilesSha256
+            ? File.ReadLines(path).Select(line => line.Split("  ")).Select(fields => (fields[1], fields[0]))
+            : null;
+    }
 
-    /// <summary>Finds them before the database is copied. The others are counted as skipped.</summary>
+    /// <summary>Reads them before the database is copied, and returns their hashes. The others are counted as skipped.</summary>
     /// <param name="contents">Of the database.</param>
-    /// <param name="known">The hashes of earlier backups, which have the files that were moved into the database since.</param>
+    /// <param name="known">The hashes of earlier backups.</param>
     /// <param name="tally">Gets the files that are not sound.</param>
     /// <param name="cancel">Ends it.</param>
-    public static async Task<HashSet<string>> FindAsync(
+    public static async Task<Dictionary<string, string>> FindAsync(
         FileContents contents, IReadOnlyDictionary<string, string> known, FileTally tally, CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);
@@ -24,28 +30,43 @@ internal sealed class DatabaseFileList(string folder)
             tally.Skip($"The database lacks a part of the file {file.Id}.");
         await foreach (var id in inventory.WithoutContentAsync().ConfigureAwait(false))
             tally.Skip($"The file {id} has no content in any store.");
-        HashSet<string> sound = [];
+        Dictionary<string, string> sound = [];
         await foreach (var file in inventory.InsideDatabaseAsync().ConfigureAwait(false))
         {
-            if (known.TryGetValue(file.Id, out var hash)
-                && !await BackupFiles.IsSoundAsync(contents, file, hash, cancel).ConfigureAwait(false))
-            {
-                tally.Skip(BackupFiles.Differs(file));
-                continue;
-            }
-
-            sound.Add(file.Id);
+            // Not through the stores: a file that is moved meanwhile keeps its pieces for a while, and its new store may be unknown here.
+            var hash = await HashOfPiecesAsync(contents.Stores.Database, file, cancel).ConfigureAwait(false);
+            if (hash is not null && known.GetValueOrDefault(file.Id, hash) == hash) sound[file.Id] = hash;
+            else if (await inventory.FindAsync(file.Id).ConfigureAwait(false) != file) continue; // It was deleted or moved.
+            else tally.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : BackupFiles.Differs(file));
         }
 
         return sound;
     }
 
-    /// <summary>After the copy: lists those that have not left the database meanwhile.</summary>
-    public async Task WriteAsync(FileContents contents, HashSet<string> found, CancellationToken cancel)
+    /// <summary>After the copy: lists those that have not left the database meanwhile. Returns the list's SHA-256.</summary>
+    public static async Task<string> WriteAsync(
+        string folder, FileContents contents, Dictionary<string, string> found, CancellationToken cancel)
     {
-        var still = new FileInventory(contents).InsideDatabaseAsync().Select(file => file.Id).Where(found.Contains);
-        var ids = await still.ToListAsync(cancel).ConfigureAwait(false);
-        FaultPoints.Pass("create", _path);
-        await File.WriteAllLinesAsync(_path, ids, cancel).ConfigureAwait(false);
+        var path = Path.Combine(folder, Name);
+        var lines = await new FileInventory(contents).InsideDatabaseAsync().Where(file => found.ContainsKey(file.Id))
+            .Select(file => $"{found[file.Id]}  {file.Id}").ToListAsync(cancel).ConfigureAwait(false);
+        FaultPoints.Pass("create", path);
+        await File.WriteAllLinesAsync(path, lines, cancel).ConfigureAwait(false);
+        return Manifest.HashOf(path);
+    }
+
+    /// <summary>Null if they are not whole.</summary>
+    private static async Task<string?> HashOfPiecesAsync(DatabaseFileStore store, StoredFile file, CancellationToken cancel)
+    {
+        if (await store.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false) is not { } pieces) return null;
+        await using var content = new DownloadStream(pieces, file.Bytes, store.Name, cutShort: () => { });
+        try
+        {
+            return await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false);
+        }
+        catch (DownloadException cause) when (cause.InnerException is null)
+        {
+            return null;
+        }
     }
 }

@@ -12,7 +12,7 @@ namespace ActorCluster.Backups;
 /// <param name="MadeAt">When the copy was begun.</param>
 /// <param name="Sha256">Of the copy.</param>
 /// <param name="Rows">Of each table.</param>
-/// <param name="Origin">Where the database was, which tells it from its copies; empty in backups of 54aa57a.</param>
+/// <param name="Origin">Its <see cref="BackupOrigin"/>; empty in backups of 54aa57a.</param>
 /// <param name="PostgresVersion">Major version of the server and of <c>pg_dump</c>; 0 for SQLite, and in backups of 54aa57a.</param>
 /// <param name="Files">Its copies of the files outside the database; null if it has none.</param>
 internal sealed record Manifest(
@@ -33,6 +33,10 @@ internal sealed record Manifest(
     /// <summary>How many files inside the database were damaged, or had no content in any store.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long BrokenFiles { get; init; }
+
+    /// <summary>The SHA-256 of its <see cref="DatabaseFileList"/>; null in backups of 0.3.0 and older.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? DatabaseFilesSha256 { get; init; }
 
     public static string CopyIn(string folder, string schema) => Path.GetFullPath(Path.Combine(folder, schema.Length == 0 ? "cluster.db" : "cluster.dump"));
 

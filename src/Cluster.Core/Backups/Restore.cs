@@ -54,6 +54,8 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
         var token = $"{store.Sql.Greatest}(token + {TokensAheadMin}, {store.Sql.NowMs})";
         await target.Db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '', life = 0, wanted = '', token = {token}").ConfigureAwait(false);
         var tables = await target.TablesAsync().ConfigureAwait(false);
+        await BackupOrigin.RenewAsync(target).ConfigureAwait(false);
+
         // This copy is intended.
         if (tables.Contains(StoreOrigin.Table)) await target.Db.RunAsync($"DELETE FROM {store.Table(StoreOrigin.Table)}").ConfigureAwait(false);
         if (tables.Contains(FileTables.OwnersName)) await target.Db.RunAsync(FileOwners.DisownAll(store)).ConfigureAwait(false);

@@ -1,17 +1,28 @@
 using ActorCluster.Files;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
+using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Backups;
 
 /// <summary>A backup of SQLite is a database file, and a restore copies it.</summary>
 internal sealed class SqliteBackupMethod : BackupMethod
 {
+    private const int SqliteFull = 13;
+
     public override Task<int> CheckServerAsync(WholeStore source, CancellationToken cancel) => Task.FromResult(0);
 
     public override async Task<SortedDictionary<string, long>> CopyAsync(WholeStore source, string file, CancellationToken cancel)
     {
-        await source.Db.RunAsync("VACUUM INTO @file", ("file", file)).ConfigureAwait(false);
+        try
+        {
+            await source.Db.RunAsync("VACUUM INTO @file", ("file", file)).ConfigureAwait(false);
+        }
+        catch (SqliteException cause) when (cause.SqliteErrorCode == SqliteFull)
+        {
+            throw new BackupException($"The disk of {file} is full. It needs room for one backup more than are kept.");
+        }
+
         using var copy = await WholeStore.OfFileAsync(file).ConfigureAwait(false);
         return await copy.RowsAsync().ConfigureAwait(false);
     }

@@ -14,7 +14,7 @@ internal sealed class Lobster(Imported imported)
 {
     private const string AddNode = "addnode", ExternalUrl = "externalurl";
 
-    private readonly List<string> _mailed = [.. ClusterEvent.Kinds];
+    private readonly List<string> _mailed = [.. ClusterEvent.SentKinds];
     private readonly List<string> _receivers = [];
 
     public void Take(IReadOnlyList<ForeignKey> keys)

@@ -63,8 +63,8 @@ public sealed class MailOptions
     /// </summary>
     public string RootCertificate { get; set; } = "";
 
-    /// <summary>The kinds of events to send, separated by commas; all by default.</summary>
-    public string Events { get; set; } = string.Join(',', ClusterEvent.Kinds);
+    /// <summary>The kinds of events to send, separated by commas; by default, all but <c>task</c>.</summary>
+    public string Events { get; set; } = string.Join(',', ClusterEvent.SentKinds);
 
     internal string[] Receivers => To.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
@@ -109,7 +109,7 @@ public sealed class WebhookOptions
     public string Secret { get; set; } = "";
 
     /// <inheritdoc cref="MailOptions.Events" />
-    public string Events { get; set; } = string.Join(',', ClusterEvent.Kinds);
+    public string Events { get; set; } = string.Join(',', ClusterEvent.SentKinds);
 
     internal IEnumerable<string> Faults()
     {

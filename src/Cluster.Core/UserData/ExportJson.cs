@@ -9,23 +9,22 @@ namespace ActorCluster.UserData;
 /// <summary>How a user's export names rooms, files and events (docs/user-data.md).</summary>
 internal static class ExportJson
 {
+    /// <summary>The endings of the empty entries of files whose content is gone, or cannot be read now.</summary>
+    public const string Lost = ".lost", Unreadable = ".unreadable";
+
     /// <summary>What ext4 and most other file systems take.</summary>
     private const int NameBytesMax = 255;
 
     private const int ExtensionBytesMax = 32;
-    private const string LostEnding = ".lost";
 
     /// <summary>Where a file lies in the export. The name must be legal on every system.</summary>
     /// <param name="file">The file.</param>
-    /// <param name="isLost">Its entry is empty, and has another ending.</param>
-    public static string PathOf(RoomFile file, bool isLost = false)
-    {
-        var name = string.Concat(file.Name.Select(c => "<>:\"|?*".Contains(c) ? '_' : c));
-        return $"files/{file.Id}/{Shortened(isLost ? name + LostEnding : name)}";
-    }
+    /// <param name="ending">Appended to its name.</param>
+    public static string PathOf(RoomFile file, string ending = "") =>
+        $"files/{file.Id}/{Shortened(string.Concat(file.Name.Select(c => "<>:\"|?*".Contains(c) ? '_' : c)) + ending)}";
 
-    /// <summary>No upload is empty, so this tells a lost file from one that has that ending by itself.</summary>
-    public static bool IsLost(ZipArchiveEntry entry) => entry.Length == 0 && entry.Name.EndsWith(LostEnding, StringComparison.Ordinal);
+    /// <summary>No upload is empty, so this tells a missing file from one that has such an ending by itself.</summary>
+    public static bool IsMissing(ZipArchiveEntry entry) => entry.Length == 0 && Path.GetExtension(entry.Name) is Lost or Unreadable;
 
     public static void WriteRoom(Utf8JsonWriter json, string room, string user)
     {
@@ -35,7 +34,7 @@ internal static class ExportJson
     }
 
     /// <summary>Unlike in an item, an act has a capital letter, a reply is also in <c>of</c>, and <c>files</c> lists paths.</summary>
-    public static void WriteEvent(Utf8JsonWriter json, string room, RoomItem item, IReadOnlySet<string>? lostFiles = null)
+    public static void WriteEvent(Utf8JsonWriter json, string room, RoomItem item, IReadOnlyDictionary<string, string>? endings = null)
     {
         var facts = item.Event.Describe();
         json.WriteStartObject();
@@ -48,7 +47,7 @@ internal static class ExportJson
         if (facts.Files.Count > 0)
         {
             json.WriteStartArray("files");
-            foreach (var file in facts.Files) json.WriteStringValue(PathOf(file, lostFiles?.Contains(file.Id) == true));
+            foreach (var file in facts.Files) json.WriteStringValue(PathOf(file, endings?.GetValueOrDefault(file.Id) ?? ""));
             json.WriteEndArray();
             facts.WriteFiles(json, "attachments");
         }

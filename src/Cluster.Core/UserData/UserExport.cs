@@ -15,14 +15,16 @@ internal sealed class UserExport(string user, RoomJournal journal)
     private static readonly JsonWriterOptions s_readable = new() { Indented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
-    private readonly HashSet<string> _lost = [];
+
+    /// <summary>The ending of each file that is left out, by its id.</summary>
+    private readonly Dictionary<string, string> _missing = [];
 
     public async Task WriteAsync(Stream target, CancellationToken cancel)
     {
         // First, because the messages name each file by its path, and a file that is cut short would break the whole export.
         await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false))
         {
-            if (!await IsWholeAsync(file, cancel).ConfigureAwait(false)) _lost.Add(file.Id);
+            if (await EndingOfAsync(file, cancel).ConfigureAwait(false) is { } ending) _missing[file.Id] = ending;
         }
 
         // Not disposed after a failure: that would finish the file, and a part would look like the whole.
@@ -41,19 +43,22 @@ internal sealed class UserExport(string user, RoomJournal journal)
         await write(json).ConfigureAwait(false);
     }
 
-    /// <exception cref="HostException">A retry may be able to read it.</exception>
-    private async Task<bool> IsWholeAsync(RoomFile file, CancellationToken cancel)
+    /// <summary>Null for a file that can be read.</summary>
+    /// <exception cref="HostException">The database or a whole store has failed.</exception>
+    private async Task<string?> EndingOfAsync(RoomFile file, CancellationToken cancel)
     {
-        if (await new FileInventory(journal.Files.Contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored) return false;
-        if (await journal.Files.Contents.CheckAsync(stored, cancel).ConfigureAwait(false) is not { } problem) return true;
-        return problem == FileContents.Lost(stored) ? false : throw new HostException(HostFailure.StoreUnavailable, problem);
+        var contents = journal.Files.Contents;
+        if (await new FileInventory(contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored) return ExportJson.Lost;
+        if (await contents.CheckAsync(stored, cancel).ConfigureAwait(false) is not { } problem) return null;
+        return problem == FileContents.Lost(stored) ? ExportJson.Lost : ExportJson.Unreadable;
     }
 
     private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
         await using var content =
-            _lost.Contains(file.Id) ? null : await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false);
-        await using var entry = zip.CreateEntry(ExportJson.PathOf(file, isLost: content is null), CompressionLevel.NoCompression).Open();
+            _missing.ContainsKey(file.Id) ? null : await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false);
+        var path = ExportJson.PathOf(file, content is null ? _missing.GetValueOrDefault(file.Id, ExportJson.Lost) : "");
+        await using var entry = zip.CreateEntry(path, CompressionLevel.NoCompression).Open();
         try
         {
             await (content ?? Stream.Null).CopyToAsync(entry, cancel).ConfigureAwait(false);
@@ -106,7 +111,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
         while (await rows.NextAsync(position, journal.OldestTicks()).ConfigureAwait(false) is var (found, reached))
         {
             foreach (var row in found.Where(row => Erased.IsOfPresentOwner(row, user, erasedUpTo)))
-                ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _lost);
+                ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _missing);
             await json.FlushAsync(cancel).ConfigureAwait(false);
             cancel.ThrowIfCancellationRequested();
             position = reached;

@@ -9,7 +9,12 @@ internal sealed record ClusterEvent(string Id, string Kind, string Node, string 
 {
     public const string In = "in", Out = "out", Lost = "lost", Link = "link", Failover = "failover", Store = "store", Checker = "checker", Schedule = "schedule";
 
-    public static readonly string[] Kinds = [In, Out, Lost, Link, Failover, Store, Checker, Schedule];
+    public const string Task = "task";
+
+    /// <summary>Those that are sent by default. A released receiver may not expect any other.</summary>
+    public static readonly string[] SentKinds = [In, Out, Lost, Link, Failover, Store, Checker, Schedule];
+
+    public static readonly string[] Kinds = [.. SentKinds, Task];
 
     /// <summary>By the store's clock, once it is kept there.</summary>
     public DateTimeOffset At { get; init; }

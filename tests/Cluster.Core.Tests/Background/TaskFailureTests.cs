@@ -70,6 +70,27 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_lasting_failure_and_its_end_are_events_that_can_be_sent()
+    {
+        await using var net = new TestNet(output)
+        {
+            Times = times => times with { TaskFailureLasts = TimeSpan.Zero },
+            Settings = (_, options) =>
+            {
+                options.Backup.Folder = Path.Combine(options.Data, "backups");
+                options.Notify.Mail.Events = "task";
+            },
+        };
+        var obstacle = Path.Combine(Directory.CreateDirectory(Path.Combine(net.Folder, "ann")).FullName, "backups");
+        await File.WriteAllTextAsync(obstacle, "");
+        var node = (await net.StartInOrderAsync("ann"))[0];
+
+        await node.ShowsAsync("events", "kind text", "task No backup can be made");
+        File.Delete(obstacle);
+        await node.ShowsAsync("events", "kind text", "task The background task backup works again on ann.");
+    }
+
+    [Fact]
     public async Task Backups_stay_in_the_list_when_no_running_node_makes_them()
     {
         await using var net = new TestNet(output)

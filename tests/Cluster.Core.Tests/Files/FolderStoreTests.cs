@@ -1,10 +1,12 @@
 using System.IO.Compression;
 using System.Text.Json.Nodes;
+using ActorCluster.Backups;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Files;
 using ActorCluster.Rooms;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Users;
 using Xunit.Abstractions;
@@ -196,8 +198,10 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.ExpectAsync(ofEve.Id, 8);
 
         var data = site.Node.Get<IUserData>();
-        Assert.Contains(
-            bad.Id, (await Record.ExceptionAsync(() => data.ExportAsync("ann", Stream.Null))).Message, StringComparison.Ordinal);
+        using var export = new MemoryStream();
+        await data.ExportAsync("ann", export);
+        var files = new ZipArchive(export).Entries.Where(entry => entry.FullName.StartsWith("files/", StringComparison.Ordinal));
+        Assert.Equal([".pdf 7", ".unreadable 0"], files.Select(entry => $"{Path.GetExtension(entry.Name)} {entry.Length}").Order());
         var ofAnn = data.EraseAsync("ann");
         await site.WarnsAsync(
             $"erasure fails on node: 1 deleted files are left. The file store 'folder' cannot delete the object {path[^32..]}");
@@ -357,6 +361,93 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await restored.StartAsync();
         await restored.ExpectAsync(files.Item1.Id, 5);
         await restored.ExpectAsync(files.Item2.Id, 6);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Damage_to_a_file_that_backups_have_only_inside_their_database_is_found_and_repaired(bool isMoved)
+    {
+        var site = await NewSite(store: "database").StartAsync();
+        await site.MarkedAsync();
+        var file = await site.SendAsync(5);
+        var whole = await site.BackUpAsync();
+        if (isMoved) await site.RunAsync("files", "move", "--to", "folder");
+        if (isMoved) await File.WriteAllBytesAsync((await ObjectsAsync()).Single(), new byte[5]);
+        else await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
+
+        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "is damaged");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
+
+        await site.ExpectAsync(file.Id, 5);
+    }
+
+    [Fact]
+    public async Task A_database_that_was_restored_to_the_same_path_prunes_none_of_the_originals_backups()
+    {
+        var site = await NewSite(store: "database").StartAsync();
+        await site.SendAsync(5);
+        var restored = await site.BackUpAsync();
+        await site.SendAsync(6);
+        var newer = await site.BackUpAsync();
+        await site.Node.StopAsync();
+        var elsewhere = $"sqlite:{Path.Combine(_root.FullName, "cluster.db")}";
+        foreach (var backup in (string[])[restored, newer]) // As if the original had had that path on another machine.
+            (Backup.At(backup).Manifest with { Origin = StoreLocation.RealPathOf(elsewhere[7..]) }).Write(backup);
+        await ToolTests.JsonAsync("restore", restored, "--store", elsewhere);
+
+        await ToolTests.JsonAsync("backup", site.Backups, "--keep", "1", "--store", elsewhere);
+        var last = await ToolTests.JsonAsync("backup", site.Backups, "--keep", "1", "--store", elsewhere);
+
+        Assert.Equal([restored, newer, (string)last["backup"]!], Directory.GetDirectories(site.Backups).Order());
+        Assert.Contains("2 backups", $"{last["notes"]}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_remnant_of_a_killed_backup_goes_before_the_next_one_but_a_running_one_is_left_alone()
+    {
+        var site = await NewSite().StartAsync();
+        await Task.Run(() =>
+        {
+            var isKilled = false;
+            FaultPoints.Inject(point => (isKilled |= point.Subject.EndsWith("manifest.json", StringComparison.Ordinal))
+                ? new IOException("The process has ended.")
+                : null);
+            return site.ToolAsync("backup", site.Backups);
+        });
+        var remnant = Assert.Single(Directory.GetDirectories(site.Backups));
+        var (isCopied, mayGoOn) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), new TaskCompletionSource());
+        var running = Task.Run(() =>
+        {
+            FaultPoints.Inject(point =>
+            {
+                if (point is { Action: "create" } && point.Subject.EndsWith("manifest.json", StringComparison.Ordinal))
+                    _ = isCopied.TrySetResult() && mayGoOn.Task.Wait(TestCluster.Patience);
+                return null;
+            });
+            return site.RunAsync("backup", site.Backups);
+        });
+        await isCopied.Task.WaitAsync(TestCluster.Patience);
+        var isRemnantLeft = Directory.Exists(remnant);
+
+        await site.BackUpAsync();
+        mayGoOn.SetResult();
+        await running;
+
+        Assert.False(isRemnantLeft);
+        Assert.Equal(2, Directory.GetDirectories(site.Backups, "*Z").Length);
+    }
+
+    [Fact]
+    public async Task The_tool_says_which_files_a_backup_or_a_restore_leaves_where_they_are()
+    {
+        var site = await NewSite(store: "database").StartAsync();
+        await site.MarkedAsync();
+        await site.SendAsync(5);
+        await NewSite(change: Elsewhere).ExpectToolAsync(["restore", await site.BackUpAsync()], 0, "files move --to folder");
+        await site.RunAsync("files", "move", "--to", "folder");
+
+        await site.ExpectToolAsync(["backup", site.Backups, "--without-files"], 0, "files outside the database: left out");
     }
 
     [Fact]

@@ -1,0 +1,58 @@
+using ActorCluster.Common;
+using ActorCluster.Files;
+
+namespace ActorCluster.Backups;
+
+/// <summary>The folder of a backup that is being made. A locked file in it shows that its process still runs.</summary>
+internal sealed class UnfinishedBackup : IDisposable
+{
+    public const string Ending = ".unfinished";
+
+    private const string LockName = "lock";
+
+    private readonly FileStream _lock;
+
+    /// <summary>Makes a folder that only its owner reads: it will hold all messages.</summary>
+    /// <param name="finished">Its path once it is whole.</param>
+    public UnfinishedBackup(string finished)
+    {
+        FaultPoints.Pass("create", finished + Ending);
+        Folder = PrivateFolder.Create(finished + Ending);
+        _lock = Lock(Folder, FileMode.OpenOrCreate);
+    }
+
+    public string Folder { get; }
+
+    /// <summary>False also if that cannot be told, as for a folder of 0.3.0 or of another user.</summary>
+    public static bool IsAbandoned(string folder)
+    {
+        try
+        {
+            Lock(folder, FileMode.Open).Dispose();
+            return true;
+        }
+        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Puts it on the disk, and returns its lasting name.</summary>
+    public string Finish()
+    {
+        foreach (var file in Directory.GetFiles(Folder).Where(file => Path.GetFileName(file) != LockName)) Disk.FlushFile(file);
+        foreach (var below in Directory.GetDirectories(Folder)) Disk.FlushFolder(below);
+
+        // Windows renames no folder with an open file. Unix can remove the name first, so that nobody takes it for abandoned.
+        if (OperatingSystem.IsWindows()) _lock.Dispose();
+        Disk.DeleteFile(_lock.Name);
+        _lock.Dispose();
+        Disk.Rename(Folder, Folder[..^Ending.Length]);
+        return Folder[..^Ending.Length];
+    }
+
+    public void Dispose() => _lock.Dispose();
+
+    private static FileStream Lock(string folder, FileMode mode) =>
+        new(Path.Combine(folder, LockName), mode, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
+}
