@@ -166,7 +166,8 @@ internal static class CallPages
         await page.ClickAsync("#options");
         await page.SelectOptionAsync("#call-devices-audioinput", new SelectOptionValue { Label = label });
         await page.Keyboard.PressAsync("Escape");
-        await UntilAsync($"{label} is sent", () => page.EvaluateAsync<string>(SentAudio), sent => sent == $"{label} {(isOn ? "on" : "off")}");
+        await UntilAsync(
+            $"{label} is sent", () => page.EvaluateAsync<string>(SentAudio), sent => sent == $"{label} {(isOn ? "on" : "off")}");
     }
 
     private static async Task MeetAgainAsync(IPage ann, IPage bob)

@@ -55,7 +55,8 @@ internal sealed class DatabaseAnswers(Build build, Release release, Database dat
         {
             // Before any call, which would fire the timer without its row.
             const string Events = "SELECT count(*) FROM ac_journal WHERE persistence_id = 'entity/alarm/soon'";
-            await Expect.UntilAsync("the stored timer fires", () => Task.FromResult(database.Run(Events)), count => count == 2, seconds: 60);
+            await Expect.UntilAsync(
+                "the stored timer fires", () => Task.FromResult(database.Run(Events)), count => count == 2, seconds: 60);
             answers["entities"] = await Web.JsonAsync(application.Address, "GET /entities");
         }
 

@@ -65,7 +65,7 @@ internal static class BackupVerbs
                 .. spared.Select(old => $"kept: {old.Backup.Folder}, because no newer backup has {old.Files:N0} of its files"),
                 .. shelf.Warnings,
                 .. given.GetValue(Keep) is not null && shelf.OfOtherOrigins(made) is > 0 and var others
-                    ? (string[])[$"not pruned: {others:N0} backups from before a restore or a move, or of a copy of this database"]
+                    ? (string[])[$"not pruned: {others:N0} backups of a copy of this database, or from before it was restored or moved"]
                     : [],
             ],
             IfIncomplete = $"The backup lacks these files. {FileInventory.PutBackAdvice}",
@@ -112,6 +112,7 @@ internal static class BackupVerbs
         return Told(given, "restored", backup, new Outcome(restore.Tally)
         {
             LeftOut = leftOut,
+            HasBrokenFiles = backup.Manifest.BrokenFiles > 0,
             NotAudited = notAudited,
             IfIncomplete = $"Nodes can start, but lack these files. {FileInventory.PutBackAdvice}",
         });
@@ -152,7 +153,7 @@ internal static class BackupVerbs
         return null;
     }
 
-    /// <returns>1 if files were skipped.</returns>
+    /// <returns>1 if files are missing.</returns>
     private static int Told(ParseResult given, string what, Backup backup, Outcome outcome)
     {
         var leftOut = outcome.LeftOut;
@@ -160,6 +161,7 @@ internal static class BackupVerbs
         var (events, at) = (backup.Manifest.Rows.GetValueOrDefault(JournalSchema.Journal), backup.Manifest.MadeAt);
         var json = new JsonObject { [what] = true, ["backup"] = backup.Folder, ["madeAt"] = at, ["journalRows"] = events, ["leftOut"] = Output.List(leftOut) };
         if (backup.Manifest.Files is { } files) json["files"] = new JsonObject { ["copied"] = files.Count, ["lost"] = files.Lost };
+        if (backup.Manifest.BrokenFiles > 0) json["brokenFiles"] = backup.Manifest.BrokenFiles;
         if (notAudited is not null) json["notAudited"] = notAudited;
         if (outcome.Tally.Skipped > 0) json["problems"] = Output.List(outcome.Tally.Problems);
         if (outcome.Notes.Count > 0) json["notes"] = Output.List(outcome.Notes);
@@ -169,13 +171,15 @@ internal static class BackupVerbs
             if (backup.Manifest.Files is { } copies)
                 people.Line($"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost");
             else if (backup.Manifest.Format >= Manifest.WithFileStores) people.Line("files outside the database: left out");
+            if (backup.Manifest.BrokenFiles is > 0 and var broken)
+                people.Line($"files in the database that were lost or damaged: {broken:N0}");
             if (notAudited is not null) people.Line($"not in the audit log: {notAudited}");
             if (leftOut.Count > 0) people.Line($"left out, since they are not this engine's: {string.Join(", ", leftOut)}");
             foreach (var note in outcome.Notes) people.Line(note);
             people.Problems(outcome.Tally);
-            if (outcome.Tally.Skipped > 0) people.Line(outcome.IfIncomplete);
+            if (!outcome.IsComplete) people.Line(outcome.IfIncomplete);
         });
-        return outcome.Tally.Skipped == 0 ? 0 : 1;
+        return outcome.IsComplete ? 0 : 1;
     }
 
     private static Command With(Command verb, Func<ParseResult, Task<int>> run)
@@ -201,5 +205,9 @@ internal static class BackupVerbs
         public string? NotAudited { get; init; }
 
         public string IfIncomplete { get; init; } = "";
+
+        public bool HasBrokenFiles { get; init; }
+
+        public bool IsComplete => Tally.Skipped == 0 && !HasBrokenFiles;
     }
 }

@@ -17,6 +17,8 @@ internal static class FilesVerb
     private static readonly Option<string> s_to = new("--to") { Description = "database, folder or s3.", Required = true };
     private static readonly Option<bool> s_yes = new("--yes") { Description = "Confirms it." };
     private static readonly Option<bool> s_despiteLost = new("--despite-lost-files") { Description = "Prunes although files are lost." };
+    private static readonly Option<bool> s_replaceChanged =
+        new("--replace-changed") { Description = "Also replaces the files that can be read, but differ from their backup." };
     private static readonly Argument<string> s_store = new("STORE") { Description = "folder or s3." };
     private static readonly Argument<string> s_backups = new("FOLDER") { Description = "One backup, or the folder that has all." };
 
@@ -27,7 +29,9 @@ internal static class FilesVerb
         verb.Add(
             With(new("adopt", "Lets this cluster delete the files of the one that it was moved or copied from.") { s_yes }, AdoptAsync));
         verb.Add(With(new("forget", "Gives up a store that is gone for good, with all its files.") { s_store, s_yes }, ForgetAsync));
-        verb.Add(With(new("put-back", "Gets the files that a store has lost from backups, while nodes run.") { s_backups }, PutBackAsync));
+        verb.Add(With(
+            new("put-back", "Gets the files that a store has lost from backups, while nodes run.") { s_backups, s_replaceChanged },
+            PutBackAsync));
         verb.Add(With(new("prune", "Deletes the objects that the database does not know.") { s_yes, s_despiteLost }, PruneAsync));
         return verb;
     }
@@ -98,10 +102,11 @@ internal static class FilesVerb
         if (backups.Count == 0) throw new RefusalException($"{folder} has no backup. Name one backup, or the folder that has all.");
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = new FileTally();
-        await new LongWork(given, tally, Resume).RunAsync(new FilePutBack(contents, backups, tally).RunAsync).ConfigureAwait(false);
+        var putBack = new FilePutBack(contents, backups, tally) { ReplacesChanged = given.GetValue(s_replaceChanged) };
+        await new LongWork(given, tally, Resume).RunAsync(putBack.RunAsync).ConfigureAwait(false);
         return Told(
             given, tally, new JsonObject { ["putBack"] = tally.Files, ["bytes"] = tally.Bytes, ["lost"] = tally.Skipped },
-            "put back", "files stay lost. Try other backups.");
+            "put back", "files are not put back.");
     }
 
     private static async Task<int> PruneAsync(ParseResult given, FileContents contents, CancellationToken cancel)

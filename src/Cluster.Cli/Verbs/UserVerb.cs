@@ -29,7 +29,8 @@ internal static class UserVerb
             Output.Of(given).Show(json, people =>
             {
                 people.Line(path);
-                if (missing > 0) people.Line($"It lacks {missing:N0} files that are lost or unreadable. To see why, run: actorcluster check");
+                if (missing > 0)
+                    people.Line($"It lacks {missing:N0} files that are lost or unreadable. To see why, run: actorcluster check");
             });
             return missing == 0 ? 0 : 1;
         });

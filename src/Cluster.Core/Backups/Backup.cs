@@ -39,7 +39,7 @@ internal sealed record Backup(string Folder, Manifest Manifest)
         try
         {
             var copy = Manifest.CopyIn(begun, store.Schema);
-            var copies = new BackupFiles(begun) { Known = BackupFiles.HashesIn(shelf.All) };
+            var copies = new BackupFiles(begun) { Known = new FileHashes(shelf.All) };
             using var inside = tables.Contains(FileTables.ObjectsName) ? new FileContents(store) : null;
             var broken = new FileTally();
             if (files is not null) await copies.CopyAsync(files, tally, cancel).ConfigureAwait(false);

@@ -18,8 +18,8 @@ internal sealed class BackupFiles(string folder)
 
     private readonly string _index = Path.Combine(folder, "files.sha256");
 
-    /// <summary>The SHA-256 of files in earlier backups. An upload never changes, so another hash means damage.</summary>
-    public IReadOnlyDictionary<string, string> Known { get; init; } = new Dictionary<string, string>();
+    /// <summary>Those of earlier backups.</summary>
+    public FileHashes Known { get; init; } = FileHashes.None;
 
     /// <summary>The ids of the files that it has.</summary>
     public IEnumerable<string> Ids => Entries.Select(entry => entry.Id);
@@ -32,13 +32,9 @@ internal sealed class BackupFiles(string folder)
     public BackedUpFiles? SummaryOf(FileTally tally) =>
         File.Exists(_index) ? new(tally.Files, Manifest.HashOf(_index), tally.Skipped) : null;
 
-    /// <summary>The hashes of all files that these backups have. An index that has changed proves nothing, and is left out.</summary>
-    public static Dictionary<string, string> HashesIn(IEnumerable<Backup> backups) => (
-        from backup in backups
-        let copies = new BackupFiles(backup.Folder)
-        let isSound = File.Exists(copies._index) && Manifest.HashOf(copies._index) == backup.Manifest.Files?.Sha256
-        from entry in (isSound ? copies.Entries : []).Concat(DatabaseFileList.Of(backup) ?? [])
-        select entry).DistinctBy(entry => entry.Id).ToDictionary();
+    /// <summary>None if the index is not the one that the manifest names.</summary>
+    public IEnumerable<(string Id, string Sha256)> EntriesIfSound(BackedUpFiles? expected) =>
+        File.Exists(_index) && Manifest.HashOf(_index) == expected?.Sha256 ? Entries : [];
 
     public string PathOf(string id) => Path.Combine(folder, Files, Path.GetFileName(id));
 
@@ -102,16 +98,7 @@ internal sealed class BackupFiles(string folder)
     }
 
     public static string Differs(StoredFile file) =>
-        $"The file {file.Id} in the store '{file.Store}' is damaged: it differs from its copy in an earlier backup.";
-
-    /// <summary>Whether a file can be read whole and has that hash, or has been deleted.</summary>
-    public static async Task<bool> IsSoundAsync(FileContents contents, StoredFile file, string hash, CancellationToken cancel)
-    {
-        var found = hash;
-        var problem = await contents.TryReadAsync(
-            file, 0, async content => found = await HashOfAsync(content, cancel).ConfigureAwait(false), cancel).ConfigureAwait(false);
-        return problem is null && found == hash;
-    }
+        $"The file {file.Id} in the store '{file.Store}' is damaged, or else its copy in an earlier backup is: they differ.";
 
     public static async Task<string> HashOfAsync(Stream content, CancellationToken cancel) =>
         Convert.ToHexStringLower(await SHA256.HashDataAsync(content, cancel).ConfigureAwait(false));
@@ -129,7 +116,7 @@ internal sealed class BackupFiles(string folder)
         var isCopied = false;
         if (await contents.TryReadAsync(file, 0, WriteAsync, cancel).ConfigureAwait(false) is { } problem) tally.Skip(problem);
         var hash = isCopied ? Manifest.HashOf(path) : "";
-        if (isCopied && Known.GetValueOrDefault(file.Id, hash) != hash)
+        if (isCopied && !Known.Accepts(file.Id, hash))
         {
             tally.Skip(Differs(file));
             isCopied = false;

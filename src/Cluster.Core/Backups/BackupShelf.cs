@@ -60,7 +60,7 @@ internal sealed class BackupShelf(string folder)
 
     /// <summary>
     /// Leaves so many backups of this one's database, itself among them whatever clocks have said. An older one stays too while it
-    /// has the only copy of a file that still exists.
+    /// has the only copy of a file that still exists, or shows that a newer one's copy is damaged.
     /// </summary>
     /// <returns>The older ones that stay, each with the number of those files.</returns>
     public async Task<List<(Backup Backup, long Files)>> KeepAsync(int count, Backup made, StoreAddress store)
@@ -73,13 +73,17 @@ internal sealed class BackupShelf(string folder)
         var unsaved = made.Manifest.Rows.ContainsKey(FileTables.ObjectsName)
             ? await new FileInventory(contents).UploadsAsync().Where(file => !saved.Contains(file.Id)).ToListAsync().ConfigureAwait(false)
             : [];
+        var known = new FileHashes(others);
+        HashSet<string> disputed = [];
         foreach (var (position, old) in others.Index())
         {
-            var needed = await RemoveSavedAsync(unsaved, old).ConfigureAwait(false);
-            if (position < count - 1) continue;
-            if (needed > 0)
+            var needed = await RemoveSavedAsync(unsaved, old, known).ConfigureAwait(false);
+            if (disputed.Count > 0)
+                needed += FileHashes.In(old).Count(file => disputed.Contains(file.Id) && known.Accepts(file.Id, file.Sha256));
+            if (position < count - 1 || needed > 0)
             {
-                spared.Add((old, needed));
+                disputed.UnionWith(FileHashes.In(old).Where(file => !known.Accepts(file.Id, file.Sha256)).Select(file => file.Id));
+                if (position >= count - 1) spared.Add((old, needed));
                 continue;
             }
 
@@ -92,18 +96,18 @@ internal sealed class BackupShelf(string folder)
     }
 
     /// <summary>Removes the files of which a backup has a sound copy, and returns their number. It reads those copies.</summary>
-    private static async Task<int> RemoveSavedAsync(List<(string Id, long At)> unsaved, Backup backup)
+    private static async Task<int> RemoveSavedAsync(List<(string Id, long At)> unsaved, Backup backup, FileHashes known)
     {
         if (unsaved.Count == 0) return 0;
         var wanted = unsaved.Select(file => file.Id).ToHashSet();
         var copies = new BackupFiles(backup.Folder);
         HashSet<string> sound = [];
-        foreach (var (id, hash) in copies.Entries.Where(entry => wanted.Contains(entry.Id)))
+        foreach (var (id, hash) in copies.Entries.Where(entry => wanted.Contains(entry.Id) && known.Accepts(entry.Id, entry.Sha256)))
         {
             if (await BackupFiles.HasHashAsync(copies.PathOf(id), hash, default).ConfigureAwait(false)) sound.Add(id);
         }
 
-        sound.UnionWith(await new DatabaseFileCopies(backup).AmongAsync(unsaved, default).ConfigureAwait(false));
+        sound.UnionWith(await new DatabaseFileCopies(backup).AmongAsync(unsaved, known, default).ConfigureAwait(false));
         return unsaved.RemoveAll(file => sound.Contains(file.Id));
     }
 

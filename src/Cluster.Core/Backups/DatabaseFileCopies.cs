@@ -9,20 +9,22 @@ internal sealed record FilePiece(string File, int Part, byte[] Data);
 /// <summary>The files inside a backup's copy of the database. They are read without restoring it.</summary>
 internal sealed class DatabaseFileCopies(Backup backup)
 {
-    /// <summary>A dump has its rows in any order, so they are sorted in a temporary file of this size, or that of one larger file.</summary>
+    /// <summary>A dump has its rows in any order, so they are sorted in a temporary file. Only a single file exceeds this.</summary>
     private const long StagedBytesMax = 1L << 30;
 
     /// <summary>
     /// Those of these files that it has; none if the copy has changed. A backup of 0.3.0 has no list, so it may have any older file.
     /// </summary>
     /// <param name="files">Each with the time of its upload in milliseconds since 1970.</param>
+    /// <param name="known">A copy that differs from these does not count.</param>
     /// <param name="cancel">Ends it.</param>
-    public async Task<List<string>> AmongAsync(IEnumerable<(string Id, long At)> files, CancellationToken cancel)
+    public async Task<List<string>> AmongAsync(IEnumerable<(string Id, long At)> files, FileHashes known, CancellationToken cancel)
     {
         if (backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) == 0) return [];
         var madeAt = backup.Manifest.MadeAt.ToUnixTimeMilliseconds();
         List<string> inside = DatabaseFileList.Of(backup) is { } listed
-            ? [.. listed.Select(file => file.Id).Intersect(files.Select(file => file.Id))]
+            ? [.. listed.Where(file => known.Accepts(file.Id, file.Sha256)).Select(file => file.Id)
+                .Intersect(files.Select(file => file.Id))]
             : [.. files.Where(file => file.At <= madeAt).Select(file => file.Id)];
         return inside.Count > 0 && await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false)
             ? inside

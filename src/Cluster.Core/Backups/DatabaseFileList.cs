@@ -23,7 +23,7 @@ internal static class DatabaseFileList
     /// <param name="tally">Gets the files that are not sound.</param>
     /// <param name="cancel">Ends it.</param>
     public static async Task<Dictionary<string, string>> FindAsync(
-        FileContents contents, IReadOnlyDictionary<string, string> known, FileTally tally, CancellationToken cancel)
+        FileContents contents, FileHashes known, FileTally tally, CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);
         await foreach (var file in inventory.BrokenAsync().ConfigureAwait(false))
@@ -35,7 +35,7 @@ internal static class DatabaseFileList
         {
             // Not through the stores: a file that is moved meanwhile keeps its pieces for a while, and its new store may be unknown here.
             var hash = await HashOfPiecesAsync(contents.Stores.Database, file, cancel).ConfigureAwait(false);
-            if (hash is not null && known.GetValueOrDefault(file.Id, hash) == hash) sound[file.Id] = hash;
+            if (hash is not null && known.Accepts(file.Id, hash)) sound[file.Id] = hash;
             else if (await inventory.FindAsync(file.Id).ConfigureAwait(false) != file) continue; // It was deleted or moved.
             else tally.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : BackupFiles.Differs(file));
         }

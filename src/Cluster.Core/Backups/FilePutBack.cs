@@ -11,9 +11,13 @@ namespace ActorCluster.Backups;
 internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> backups, FileTally tally)
 {
     private readonly Dictionary<string, (StoredFile File, string Why)> _lost = [];
+    private FileHashes _known = FileHashes.None;
 
     /// <summary>Whether it reads each file whole, to find those that differ from their backup. Otherwise it reads the last byte.</summary>
     public bool ComparesContents { get; init; } = true;
+
+    /// <summary>Whether it replaces a file that differs. Without, it names that file, since the damage may be the backup's.</summary>
+    public bool ReplacesChanged { get; init; }
 
     /// <exception cref="HostException">The database or a store has failed.</exception>
     /// <exception cref="BackupException">A backup's database cannot be read.</exception>
@@ -30,25 +34,30 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
 
     private async Task FindLostAsync(CancellationToken cancel)
     {
-        var hashes = BackupFiles.HashesIn(ComparesContents ? backups : []);
+        if (ComparesContents) _known = new FileHashes(backups);
         var read = 0L;
         await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
         {
             cancel.ThrowIfCancellationRequested();
             tally.Begin($"looking for lost files, after {read++:N0} files");
-            if (!await IsSoundAsync(file, hashes.GetValueOrDefault(file.Id), cancel).ConfigureAwait(false))
-                _lost[file.Id] = (file, $"No backup has a sound copy of the file {file.Id}.");
+            var isChanged = false;
+            var problem = _known.Has(file.Id)
+                ? await contents.TryReadAsync(file, 0, CompareAsync, cancel).ConfigureAwait(false)
+                : await contents.CheckAsync(file, cancel).ConfigureAwait(false);
+            if (problem is not null || (isChanged && ReplacesChanged))
+                _lost[file.Id] = (file, $"{problem ?? BackupFiles.Differs(file)} No backup has a sound copy.");
+            else if (isChanged)
+                tally.Skip($"{BackupFiles.Differs(file)} If its download is damaged, add --replace-changed.");
+
+            async Task CompareAsync(Stream content) =>
+                isChanged = !_known.Accepts(file.Id, await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false));
         }
     }
-
-    private async Task<bool> IsSoundAsync(StoredFile file, string? hash, CancellationToken cancel) => hash is null
-        ? await contents.CheckAsync(file, cancel).ConfigureAwait(false) is null
-        : await BackupFiles.IsSoundAsync(contents, file, hash, cancel).ConfigureAwait(false);
 
     private async Task FromFolderAsync(Backup backup, CancellationToken cancel)
     {
         var copies = new BackupFiles(backup.Folder);
-        foreach (var (id, hash) in copies.Entries.Where(entry => _lost.ContainsKey(entry.Id)))
+        foreach (var (id, hash) in copies.Entries.Where(entry => _lost.ContainsKey(entry.Id) && _known.Accepts(entry.Id, entry.Sha256)))
         {
             var copy = copies.PathOf(id);
             if (!await BackupFiles.HasHashAsync(copy, hash, cancel).ConfigureAwait(false))
@@ -67,7 +76,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         var copies = new DatabaseFileCopies(backup);
         var uploads = await new FileInventory(contents).UploadsAsync().Where(file => _lost.ContainsKey(file.Id)).ToListAsync(cancel)
             .ConfigureAwait(false);
-        var inside = (await copies.AmongAsync(uploads, cancel).ConfigureAwait(false)).ConvertAll(id => _lost[id].File);
+        var inside = (await copies.AmongAsync(uploads, _known, cancel).ConfigureAwait(false)).ConvertAll(id => _lost[id].File);
         await foreach (var (file, content) in copies.ReadAsync(inside, cancel).ConfigureAwait(false))
             await PutBackAsync(file, content, cancel).ConfigureAwait(false);
     }

@@ -294,7 +294,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
 
         await site.ExpectToolAsync(
             ["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", $"{file.Id} in the store 'folder' is damaged");
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups, "--replace-changed"], 0, "put back: 1 files");
 
         await site.ExpectAsync(file.Id, 5);
     }
@@ -377,7 +377,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         else await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "is damaged");
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups, "--replace-changed"], 0, "put back: 1 files");
 
         await site.ExpectAsync(file.Id, 5);
     }
@@ -416,7 +416,8 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
             return site.ToolAsync("backup", site.Backups);
         });
         var remnant = Assert.Single(Directory.GetDirectories(site.Backups));
-        var (isCopied, mayGoOn) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), new TaskCompletionSource());
+        var isCopied = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var mayGoOn = new TaskCompletionSource();
         var running = Task.Run(() =>
         {
             FaultPoints.Inject(point =>
@@ -448,6 +449,55 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.RunAsync("files", "move", "--to", "folder");
 
         await site.ExpectToolAsync(["backup", site.Backups, "--without-files"], 0, "files outside the database: left out");
+    }
+
+    [Fact]
+    public async Task A_readable_file_that_differs_from_its_backup_is_replaced_only_on_request()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        var path = (await ObjectsAsync()).Single();
+        await File.WriteAllBytesAsync(path, new byte[5]);
+        await site.BackUpAsync();
+        await File.WriteAllBytesAsync(path, FileSite.Content(5));
+
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, file.Id, "--replace-changed");
+
+        await site.ExpectAsync(file.Id, 5);
+    }
+
+    [Fact]
+    public async Task Where_backups_disagree_the_oldest_counts_and_stays_as_long_as_the_other()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        var sound = await site.BackUpAsync();
+        await File.WriteAllBytesAsync((await ObjectsAsync()).Single(), new byte[5]);
+        await site.RunAsync("backup", $"{site.Backups}2");
+        var damaged = Directory.GetDirectories($"{site.Backups}2").Single();
+        Directory.Move(damaged, Path.Combine(site.Backups, Path.GetFileName(damaged)));
+
+        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "2"], 1, $"kept: {sound}");
+        await site.RunAsync("files", "put-back", site.Backups, "--replace-changed");
+        await site.ExpectAsync(file.Id, 5);
+        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "3"], 0, $"kept: {sound}");
+        await site.RunAsync("backup", site.Backups, "--keep", "3");
+
+        Assert.Equal(3, Directory.GetDirectories(site.Backups).Length);
+    }
+
+    [Fact]
+    public async Task Verify_and_restore_count_the_damaged_files_inside_a_backups_database()
+    {
+        var site = await NewSite(store: "database").StartAsync();
+        await site.SendAsync(5);
+        await site.BackUpAsync();
+        await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
+        await site.ExpectToolAsync(["backup", site.Backups], 1);
+        var backup = Directory.GetDirectories(site.Backups).Max()!;
+
+        Assert.Equal(1, (int?)(await ToolTests.JsonAsync("verify", backup))["brokenFiles"]);
+        await NewSite(store: "database", change: Elsewhere).ExpectToolAsync(["restore", backup], 1, "lost or damaged: 1", "put-back");
     }
 
     [Fact]
@@ -512,7 +562,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.RunAsync("files", "move", "--to", "database");
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "in the store 'database' is damaged");
-        await site.RunAsync("files", "put-back", site.Backups);
+        await site.RunAsync("files", "put-back", site.Backups, "--replace-changed");
 
         await site.ExpectAsync(file.Id, 5);
     }
