@@ -38,10 +38,44 @@ public sealed class ToolExitCodeTests : IAsyncDisposable
             async () => $"{await RunAsync("tasks")}");
     }
 
+    [Fact]
+    public async Task An_erasure_that_waits_says_why_and_exits_with_0_once_it_is_done()
+    {
+        var share = Directory.CreateDirectory(_cluster.Folder.At("share")).FullName;
+        await File.WriteAllTextAsync(_cluster.Folder.At("secret"), SampleCluster.Secret);
+        _cluster.Nodes.Add(_cluster.Add("node1", "--Cluster:Files:Store", "folder", "--Cluster:Files:Folder", share));
+        await _cluster.StartAsync();
+        await using var ann = new ClusterClient(new() { Hosts = [_cluster[0].Clients], User = "ann" });
+        await ann.ConnectAsync();
+        await ann.JoinAsync("lobby");
+        await ann.AttachAsync("lobby", "plan.pdf", new MemoryStream([1, 2]));
+        Directory.Move(share, $"{share} away");
+        using var said = new StringWriter();
+        var writer = TextWriter.Synchronized(said);
+
+        var erasure = RunAsync(writer, "user", "erase", "ann", "--yes");
+
+        await Await.UntilAsync(
+            "the tool names the store", TimeSpan.FromSeconds(45),
+            () => Task.FromResult(Said().Contains("retried: The file store 'folder'", StringComparison.Ordinal)), () => Task.FromResult(Said()));
+        Directory.Move($"{share} away", share);
+        Assert.Equal(0, await erasure.WaitAsync(TimeSpan.FromSeconds(45)));
+
+        string Said()
+        {
+            lock (writer) return said.ToString();
+        }
+    }
+
     private async Task<(int Code, string Said)> RunAsync(params string[] words)
     {
         using var said = new StringWriter();
+        return (await RunAsync(said, words), said.ToString());
+    }
+
+    private Task<int> RunAsync(TextWriter said, params string[] words)
+    {
         string[] node = ["--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("secret")];
-        return (await Tool.RunAsync([.. words, .. node], said, said), said.ToString());
+        return Tool.RunAsync([.. words, .. node], said, said);
     }
 }

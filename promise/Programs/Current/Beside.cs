@@ -25,6 +25,25 @@ internal sealed class Beside(Build build, Build released, Release release, strin
 
     private static async Task<string?> UserAsync(Uri node, string cookie) => (string?)(await Web.JsonAsync(node, "GET /account/me", cookie: cookie))["user"];
 
+    /// <summary>This tool repairs the store from the released one's backup, and the released node serves the file again.</summary>
+    private async Task ExpectFilesPutBackAsync(string data, string store, Uri old)
+    {
+        var before = await FeaturesOf030.ReadAsync(old);
+        var backups = Path.Combine(data, "backups");
+        string[] options = ["--store", store, .. Build.FilesOption(data)];
+        await released.ToolAsync(["backup", backups, .. options]);
+        var objects = Directory.GetFiles(Build.FilesIn(data), "*", SearchOption.AllDirectories)
+            .Where(path => Path.GetFileName(path).Length == 32).ToList();
+        Expect.True(objects.Count > 0, "The folder has files");
+        foreach (var path in objects) await File.WriteAllBytesAsync(path, new byte[new FileInfo(path).Length]);
+
+        await build.ToolAsync(["files", "put-back", backups, .. options]);
+
+        Recorded.ExpectIn(await FeaturesOf030.ReadAsync(old), before);
+        await build.ToolAsync(["backup", backups, "--keep", "1", .. options]);
+        await released.ToolAsync("verify", Directory.GetDirectories(backups).Single());
+    }
+
     private async Task RunAsync(string kind, string store)
     {
         var data = Path.Combine(folder, kind);
@@ -61,6 +80,7 @@ internal sealed class Beside(Build build, Build released, Release release, strin
         {
             await FeaturesOf030.UseAsync(current.Address);
             Recorded.ExpectIn(await FeaturesOf030.ReadAsync(current.Address), await FeaturesOf030.ReadAsync(old.Address));
+            await ExpectFilesPutBackAsync(data, store, old.Address);
         }
 
         Expect.Equal("wilma", await UserAsync(current.Address, cookie));

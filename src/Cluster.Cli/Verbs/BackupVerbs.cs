@@ -28,7 +28,7 @@ internal static class BackupVerbs
         {
             Shelf, StoreOption.Store, Keep, FileOption.Settings, WithoutFiles,
         }, BackUpAsync),
-        With(new("verify", "Reads a whole backup; exits with 1 if it is not sound.") { One }, VerifyAsync),
+        With(new("verify", "Reads a whole backup; exits with 1 if it is damaged or lacks files.") { One }, VerifyAsync),
         With(new("restore", "Restores a backup to a new database. A SQLite backup can also be restored to PostgreSQL.")
         {
             One, StoreOption.Store, FileOption.Settings, Adopt,
@@ -45,12 +45,13 @@ internal static class BackupVerbs
         var tally = new FileTally();
         Backup? made = null;
         List<(Backup Backup, long Files)> spared = [];
-        await new LongWork(given, tally, "No older backup has lost a file. Run it again.") { HasBegun = () => made is not null }
+        await new LongWork(given, tally, "No older backup has lost a file. Run it again.") { HasBegun = () => tally.HasBegun }
             .RunAsync(async cancel =>
             {
                 made = await Backup.MakeAsync(store, shelf, DateTimeOffset.UtcNow, cancel, files, tally).ConfigureAwait(false);
                 tally.Begin($"deleting the backups before {made.Folder}, which is made");
-                if (given.GetValue(Keep) is { } count) spared = await shelf.KeepAsync(count, made, store).ConfigureAwait(false);
+                if (given.GetValue(Keep) is { } count)
+                    spared = await BackupPruning.KeepAsync(shelf, count, made, store).ConfigureAwait(false);
             }).ConfigureAwait(false);
 
         // For the control centre. The audit below reports a database that takes no writes.
@@ -64,6 +65,7 @@ internal static class BackupVerbs
             [
                 .. spared.Select(old => $"kept: {old.Backup.Folder}, because no newer backup has {old.Files:N0} of its files"),
                 .. shelf.Warnings,
+                .. shelf.DatedAfter(made.Manifest.MadeAt),
                 .. given.GetValue(Keep) is not null && shelf.OfOtherOrigins(made) is > 0 and var others
                     ? (string[])[$"not pruned: {others:N0} backups of a copy of this database, or from before it was restored or moved"]
                     : [],
@@ -78,7 +80,11 @@ internal static class BackupVerbs
         {
             var backup = Backup.At(given.GetRequiredValue(One));
             await backup.VerifyAsync(default).ConfigureAwait(false);
-            return Told(given, "sound", backup, new Outcome(new FileTally()));
+            return Told(given, "sound", backup, new Outcome(new FileTally())
+            {
+                LacksFiles = backup.Manifest.MissingFiles > 0,
+                IfIncomplete = "It can be restored, but lacks those files. An older backup may have them.",
+            });
         }
         catch (BackupException fault)
         {
@@ -112,7 +118,7 @@ internal static class BackupVerbs
         return Told(given, "restored", backup, new Outcome(restore.Tally)
         {
             LeftOut = leftOut,
-            HasBrokenFiles = backup.Manifest.BrokenFiles > 0,
+            LacksFiles = backup.Manifest.BrokenFiles > 0,
             NotAudited = notAudited,
             IfIncomplete = $"Nodes can start, but lack these files. {FileInventory.PutBackAdvice}",
         });
@@ -139,6 +145,8 @@ internal static class BackupVerbs
                 .ConfigureAwait(false);
         }
 
+        if (restore.Files.UnneededStoreFault is { } fault)
+            await error.WriteLineAsync($"the backup needs nothing of this store, but nodes will: {Output.Plain(fault)}").ConfigureAwait(false);
         if (restore.Files.Borrowed is > 0 and var count)
             await error.WriteLineAsync($"{count:N0} files are not in the backup, and are read from their former stores")
                 .ConfigureAwait(false);
@@ -162,6 +170,7 @@ internal static class BackupVerbs
         var json = new JsonObject { [what] = true, ["backup"] = backup.Folder, ["madeAt"] = at, ["journalRows"] = events, ["leftOut"] = Output.List(leftOut) };
         if (backup.Manifest.Files is { } files) json["files"] = new JsonObject { ["copied"] = files.Count, ["lost"] = files.Lost };
         if (backup.Manifest.BrokenFiles > 0) json["brokenFiles"] = backup.Manifest.BrokenFiles;
+        if (backup.Manifest.MissingFiles > 0) json["missingFiles"] = backup.Manifest.MissingFiles;
         if (notAudited is not null) json["notAudited"] = notAudited;
         if (outcome.Tally.Skipped > 0) json["problems"] = Output.List(outcome.Tally.Problems);
         if (outcome.Notes.Count > 0) json["notes"] = Output.List(outcome.Notes);
@@ -206,8 +215,8 @@ internal static class BackupVerbs
 
         public string IfIncomplete { get; init; } = "";
 
-        public bool HasBrokenFiles { get; init; }
+        public bool LacksFiles { get; init; }
 
-        public bool IsComplete => Tally.Skipped == 0 && !HasBrokenFiles;
+        public bool IsComplete => Tally.Skipped == 0 && !LacksFiles;
     }
 }

@@ -18,7 +18,7 @@ internal static class FilesVerb
     private static readonly Option<bool> s_yes = new("--yes") { Description = "Confirms it." };
     private static readonly Option<bool> s_despiteLost = new("--despite-lost-files") { Description = "Prunes although files are lost." };
     private static readonly Option<bool> s_replaceChanged =
-        new("--replace-changed") { Description = "Also replaces the files that can be read, but differ from their backup." };
+        new("--replace-changed") { Description = "Also replaces the files from before 0.4.0 that differ from their backup." };
     private static readonly Argument<string> s_store = new("STORE") { Description = "folder or s3." };
     private static readonly Argument<string> s_backups = new("FOLDER") { Description = "One backup, or the folder that has all." };
 
@@ -30,7 +30,7 @@ internal static class FilesVerb
             With(new("adopt", "Lets this cluster delete the files of the one that it was moved or copied from.") { s_yes }, AdoptAsync));
         verb.Add(With(new("forget", "Gives up a store that is gone for good, with all its files.") { s_store, s_yes }, ForgetAsync));
         verb.Add(With(
-            new("put-back", "Gets the files that a store has lost from backups, while nodes run.") { s_backups, s_replaceChanged },
+            new("put-back", "Gets the files that a store has lost or damaged from backups, while nodes run.") { s_backups, s_replaceChanged },
             PutBackAsync));
         verb.Add(With(new("prune", "Deletes the objects that the database does not know.") { s_yes, s_despiteLost }, PruneAsync));
         return verb;

@@ -1,6 +1,8 @@
 using System.CommandLine;
+using System.Diagnostics;
 using System.IO.Compression;
 using System.Text.Json.Nodes;
+using ActorCluster.Diagnostics;
 using ActorCluster.UserData;
 
 namespace ActorCluster.Cli.Verbs;
@@ -9,6 +11,7 @@ namespace ActorCluster.Cli.Verbs;
 internal static class UserVerb
 {
     private static readonly TimeSpan s_lookEvery = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_progressEvery = TimeSpan.FromSeconds(5);
 
     public static Command Make(Command erasures) => new("user", "Exports or erases a user's data.") { Export(), Erase(), erasures };
 
@@ -45,21 +48,46 @@ internal static class UserVerb
         {
             if (!given.GetValue(yes)) throw new RefusalException("an erasure cannot be undone. Add --yes to go ahead.");
             var call = new NodeCall(given);
-            return call.ActAsync("erase", [new("user", given.GetValue(user))], () => WaitAsync(call, given.GetValue(user)));
+            return call.ActAsync(
+                "erase", [new("user", given.GetValue(user))],
+                () => WaitAsync(call, given.GetValue(user), given.InvocationConfiguration.Error));
         });
         return verb;
     }
 
-    private static async Task<JsonObject> WaitAsync(NodeCall call, string? user)
+    private static async Task<JsonObject> WaitAsync(NodeCall call, string? user, TextWriter progress)
     {
+        var sinceProgress = Stopwatch.StartNew();
         while (true)
         {
             await Task.Delay(s_lookEvery).ConfigureAwait(false);
             var erasure = (await call.ViewAsync("erasures", [new("of", user)]).ConfigureAwait(false))["erasures"]?.AsArray().FirstOrDefault()
                 ?? throw new RefusalException("the database has lost the request. Run this again.");
-            if ($"{erasure["state"]}" != "Done") continue;
+            if ($"{erasure["state"]}" != "Done")
+            {
+                if (sinceProgress.Elapsed < s_progressEvery) continue;
+                await progress.WriteLineAsync(Output.Plain(await ProgressOfAsync(call, erasure).ConfigureAwait(false))).ConfigureAwait(false);
+                sinceProgress.Restart();
+                continue;
+            }
+
             var deleted = $"{erasure["messages"]}" is var count and not "0" ? $"{count} messages were deleted." : "It had no messages.";
             return new JsonObject { ["done"] = true, ["reason"] = $"User {erasure["user"]} is erased. {deleted} {erasure["remains"]}".TrimEnd() };
+        }
+    }
+
+    private static async Task<string> ProgressOfAsync(NodeCall call, JsonNode erasure)
+    {
+        var done = $"erasing: {(double?)erasure["progress"] * 100:0} %. It goes on without this command.";
+        try
+        {
+            var failing = (await call.ViewAsync("tasks", []).ConfigureAwait(false))["tasks"]?.AsArray()
+                .FirstOrDefault(task => (string?)task?["task"] == "erasure" && (string?)task["state"] == TaskTable.Failing);
+            return failing is null ? done : $"{done} An erasure fails, and is retried: {failing["lastError"]}";
+        }
+        catch (RefusalException cause) // A node of 0.3.0 has no such view.
+        {
+            return $"{done} The node does not say whether it fails: {cause.Message}";
         }
     }
 }

@@ -72,6 +72,8 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     {
         await VerifyDatabaseAsync(cancel).ConfigureAwait(false);
         if (Manifest.Files is { } files) await new BackupFiles(Folder).VerifyAsync(files, cancel).ConfigureAwait(false);
+        if (await DatabaseFileList.DamageOfAsync(this, cancel).ConfigureAwait(false) is { } damage)
+            throw new BackupException($"{damage} The backup can still be restored.");
     }
 
     /// <summary>The same without the files, for a restore, which one damaged file must not stop.</summary>

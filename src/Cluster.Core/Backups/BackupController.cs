@@ -71,12 +71,12 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
             foreach (var problem in tally.Problems) Lacks(log, problem);
         }
 
-        _incomplete = (last?.Manifest.Files?.Lost ?? 0) + last?.Manifest.BrokenFiles is > 0 and var lost
+        _incomplete = last?.Manifest.MissingFiles is > 0 and var lost
             ? $"The last backup lacks {lost} files that could not be read, so older backups that have them are kept. "
                 + $"The log names them. {FileInventory.PutBackAdvice}"
             : null;
         if (_unsettled is { } made) await SettleAsync(made, folder, log).ConfigureAwait(false);
-        _unreadable = _shelf.Warnings.FirstOrDefault();
+        _unreadable = _shelf.Warnings.Concat(_shelf.DatedAfter(now)).FirstOrDefault();
         _sameDisk = folder.OnTheDatabasesDisk();
         return NextStep.After(TimeSpan.FromMilliseconds(Math.Clamp(wait.TotalMilliseconds, 100, LookEvery.TotalMilliseconds)));
     }
@@ -85,7 +85,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     {
         if (Directory.Exists(made.Folder))
         {
-            var spared = await _shelf.KeepAsync(options.Keep, made, store).ConfigureAwait(false);
+            var spared = await BackupPruning.KeepAsync(_shelf, options.Keep, made, store).ConfigureAwait(false);
             foreach (var (old, files) in spared) Spared(log, old.Folder, files);
             _spared = spared.Count == 0 ? null
                 : "A backup is kept beyond Cluster:Backup:Keep, because it may have the only copy of a file. The log names it.";

@@ -18,15 +18,14 @@ internal sealed class BackupFiles(string folder)
 
     private readonly string _index = Path.Combine(folder, "files.sha256");
 
-    /// <summary>Those of earlier backups.</summary>
+    /// <summary>What the files should be.</summary>
     public FileHashes Known { get; init; } = FileHashes.None;
-
-    /// <summary>The ids of the files that it has.</summary>
-    public IEnumerable<string> Ids => Entries.Select(entry => entry.Id);
 
     /// <summary>Each file that it has, with its SHA-256.</summary>
     public IEnumerable<(string Id, string Sha256)> Entries =>
         File.Exists(_index) ? File.ReadLines(_index).Select(line => (Path.GetFileName(line), line.Split(' ')[0])) : [];
+
+    private Dictionary<string, string> Listed => field ??= Entries.DistinctBy(entry => entry.Id).ToDictionary();
 
     /// <summary>Null if no file is outside the database.</summary>
     public BackedUpFiles? SummaryOf(FileTally tally) =>
@@ -37,6 +36,16 @@ internal sealed class BackupFiles(string folder)
         File.Exists(_index) && Manifest.HashOf(_index) == expected?.Sha256 ? Entries : [];
 
     public string PathOf(string id) => Path.Combine(folder, Files, Path.GetFileName(id));
+
+    /// <summary>The hash that its copy of a file must have; null if it has none.</summary>
+    public string? HashFor(StoredFile file) => Listed.TryGetValue(file.Id, out var listed) || File.Exists(PathOf(file.Id))
+        ? Known.Of(file) ?? listed
+        : null;
+
+    /// <summary>Why it has no sound copy of a file; null if it has one.</summary>
+    public async Task<string?> ProblemOfAsync(StoredFile file, CancellationToken cancel) => HashFor(file) is { } hash
+        ? await DamageOfAsync(PathOf(file.Id), hash, cancel).ConfigureAwait(false)
+        : $"The backup lacks the file {file.Id}.";
 
     /// <summary>
     /// Copies those that it lacks. Called before the database is copied, for files that are deleted afterwards, and again after it,
@@ -97,17 +106,23 @@ internal sealed class BackupFiles(string folder)
         return await HashOfAsync(content, cancel).ConfigureAwait(false) == hash;
     }
 
-    public static string Differs(StoredFile file) =>
-        $"The file {file.Id} in the store '{file.Store}' is damaged, or else its copy in an earlier backup is: they differ.";
-
     public static async Task<string> HashOfAsync(Stream content, CancellationToken cancel) =>
         Convert.ToHexStringLower(await SHA256.HashDataAsync(content, cancel).ConfigureAwait(false));
 
     /// <summary>Null for a file that has that hash.</summary>
-    private static async Task<string?> DamageOfAsync(string file, string hash, CancellationToken cancel) =>
-        await HasHashAsync(file, hash, cancel).ConfigureAwait(false) ? null
-        : File.Exists(file) ? $"{file} has changed since it was made."
-        : $"{file} is missing.";
+    public static async Task<string?> DamageOfAsync(string file, string hash, CancellationToken cancel)
+    {
+        try
+        {
+            return await HasHashAsync(file, hash, cancel).ConfigureAwait(false) ? null
+                : File.Exists(file) ? $"{file} has changed since it was made."
+                : $"{file} is missing.";
+        }
+        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
+        {
+            return $"{file} cannot be read: {cause.Message}";
+        }
+    }
 
     /// <summary>Returns its line of the index; empty if it cannot be read, or has been deleted.</summary>
     private async Task<string> CopyAsync(FileContents contents, StoredFile file, FileTally tally, CancellationToken cancel)
@@ -116,9 +131,9 @@ internal sealed class BackupFiles(string folder)
         var isCopied = false;
         if (await contents.TryReadAsync(file, 0, WriteAsync, cancel).ConfigureAwait(false) is { } problem) tally.Skip(problem);
         var hash = isCopied ? Manifest.HashOf(path) : "";
-        if (isCopied && !Known.Accepts(file.Id, hash))
+        if (isCopied && !Known.Accepts(file, hash))
         {
-            tally.Skip(Differs(file));
+            tally.Skip(file.Damaged);
             isCopied = false;
         }
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using ActorCluster.Files;
-using ActorCluster.Storage;
 
 namespace ActorCluster.Backups;
 
@@ -35,6 +34,10 @@ internal sealed class BackupShelf(string folder)
     public int OfOtherOrigins(Backup made) =>
         All.Count(backup => backup.Manifest.Store == made.Manifest.Store) - Of(made.Manifest.Store, made.Manifest.Origin).Count();
 
+    /// <summary>Names each backup that <see cref="BackupPruning.IsAhead"/>.</summary>
+    public IEnumerable<string> DatedAfter(DateTimeOffset now) => Folders("").Where(found => BackupPruning.IsAhead(found.At, now))
+        .Select(found => $"The backup {found.Path} is dated in the future, so it is neither counted nor pruned. Check the clocks.");
+
     /// <summary>First deletes what killed runs have left, since the new backup may need that space.</summary>
     public UnfinishedBackup Begin(DateTimeOffset now)
     {
@@ -58,57 +61,11 @@ internal sealed class BackupShelf(string folder)
         }
     }
 
-    /// <summary>
-    /// Leaves so many backups of this one's database, itself among them whatever clocks have said. An older one stays too while it
-    /// has the only copy of a file that still exists, or shows that a newer one's copy is damaged.
-    /// </summary>
-    /// <returns>The older ones that stay, each with the number of those files.</returns>
-    public async Task<List<(Backup Backup, long Files)>> KeepAsync(int count, Backup made, StoreAddress store)
+    /// <summary>Half a backup must never have the name of a whole one.</summary>
+    public static void Delete(Backup backup)
     {
-        var others = Of(made.Manifest.Store, made.Manifest.Origin).Where(b => b.Manifest.MadeAt != made.Manifest.MadeAt).ToList();
-        List<(Backup, long)> spared = [];
-        if (others.Count < count) return spared;
-        var saved = new BackupFiles(made.Folder).Ids.Concat(DatabaseFileList.Of(made)?.Select(file => file.Id) ?? []).ToHashSet();
-        using var contents = new FileContents(store);
-        var unsaved = made.Manifest.Rows.ContainsKey(FileTables.ObjectsName)
-            ? await new FileInventory(contents).UploadsAsync().Where(file => !saved.Contains(file.Id)).ToListAsync().ConfigureAwait(false)
-            : [];
-        var known = new FileHashes(others);
-        HashSet<string> disputed = [];
-        foreach (var (position, old) in others.Index())
-        {
-            var needed = await RemoveSavedAsync(unsaved, old, known).ConfigureAwait(false);
-            if (disputed.Count > 0)
-                needed += FileHashes.In(old).Count(file => disputed.Contains(file.Id) && known.Accepts(file.Id, file.Sha256));
-            if (position < count - 1 || needed > 0)
-            {
-                disputed.UnionWith(FileHashes.In(old).Where(file => !known.Accepts(file.Id, file.Sha256)).Select(file => file.Id));
-                if (position >= count - 1) spared.Add((old, needed));
-                continue;
-            }
-
-            // Half a backup must never have the name of a whole one.
-            Disk.Rename(old.Folder, old.Folder + Pruned);
-            Disk.DeleteFolder(old.Folder + Pruned);
-        }
-
-        return spared;
-    }
-
-    /// <summary>Removes the files of which a backup has a sound copy, and returns their number. It reads those copies.</summary>
-    private static async Task<int> RemoveSavedAsync(List<(string Id, long At)> unsaved, Backup backup, FileHashes known)
-    {
-        if (unsaved.Count == 0) return 0;
-        var wanted = unsaved.Select(file => file.Id).ToHashSet();
-        var copies = new BackupFiles(backup.Folder);
-        HashSet<string> sound = [];
-        foreach (var (id, hash) in copies.Entries.Where(entry => wanted.Contains(entry.Id) && known.Accepts(entry.Id, entry.Sha256)))
-        {
-            if (await BackupFiles.HasHashAsync(copies.PathOf(id), hash, default).ConfigureAwait(false)) sound.Add(id);
-        }
-
-        sound.UnionWith(await new DatabaseFileCopies(backup).AmongAsync(unsaved, known, default).ConfigureAwait(false));
-        return unsaved.RemoveAll(file => sound.Contains(file.Id));
+        Disk.Rename(backup.Folder, backup.Folder + Pruned);
+        Disk.DeleteFolder(backup.Folder + Pruned);
     }
 
     /// <summary>Why a folder that has a backup's name and content cannot be read; null if it can.</summary>

@@ -15,23 +15,23 @@ internal sealed class DatabaseFileCopies(Backup backup)
     /// <summary>
     /// Those of these files that it has; none if the copy has changed. A backup of 0.3.0 has no list, so it may have any older file.
     /// </summary>
-    /// <param name="files">Each with the time of its upload in milliseconds since 1970.</param>
-    /// <param name="known">A copy that differs from these does not count.</param>
-    /// <param name="cancel">Ends it.</param>
-    public async Task<List<string>> AmongAsync(IEnumerable<(string Id, long At)> files, FileHashes known, CancellationToken cancel)
+    /// <remarks>A copy that differs from what is <paramref name="known"/> does not count.</remarks>
+    public async Task<List<StoredFile>> AmongAsync(IEnumerable<StoredFile> files, FileHashes known, CancellationToken cancel)
     {
         if (backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) == 0) return [];
         var madeAt = backup.Manifest.MadeAt.ToUnixTimeMilliseconds();
-        List<string> inside = DatabaseFileList.Of(backup) is { } listed
-            ? [.. listed.Where(file => known.Accepts(file.Id, file.Sha256)).Select(file => file.Id)
-                .Intersect(files.Select(file => file.Id))]
-            : [.. files.Where(file => file.At <= madeAt).Select(file => file.Id)];
+        List<StoredFile> inside = DatabaseFileList.Of(backup)?.ToDictionary() is { } listed
+            ? [.. files.Where(file => listed.TryGetValue(file.Id, out var hash) && known.Accepts(file, hash))]
+            : [.. files.Where(file => file.At <= madeAt)];
         return inside.Count > 0 && await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false)
             ? inside
             : [];
     }
 
-    /// <summary>Each of these files of which it has all pieces. The stream is at that file's start, and valid until the next one.</summary>
+    /// <summary>
+    /// Each of these files of which it has all pieces, with the right hash if the file has one. The stream is at that file's start,
+    /// and valid until the next one.
+    /// </summary>
     /// <exception cref="BackupException">The copy cannot be read.</exception>
     public async IAsyncEnumerable<(StoredFile File, Stream Content)> ReadAsync(
         IEnumerable<StoredFile> files, [EnumeratorCancellation] CancellationToken cancel)
@@ -44,6 +44,7 @@ internal sealed class DatabaseFileCopies(Backup backup)
                 .ConfigureAwait(false);
             foreach (var staged in batch.Values.Where(staged => staged.IsWhole))
             {
+                if (!await staged.IsSoundAsync(stage, cancel).ConfigureAwait(false)) continue;
                 stage.Position = staged.Start;
                 yield return (staged.File, stage);
             }
@@ -89,6 +90,17 @@ internal sealed class DatabaseFileCopies(Backup backup)
         public long Start => start;
 
         public bool IsWhole => _written == file.Bytes;
+
+        public async Task<bool> IsSoundAsync(FileStream stage, CancellationToken cancel)
+        {
+            if (!file.HasHash) return true;
+            stage.Position = start;
+            await using var hashed = new HashingStream(stage);
+            var piece = new byte[Math.Min(file.Bytes, ForwardStream.PieceBytes)];
+            for (var left = file.Bytes; left > 0; left -= piece.Length)
+                await hashed.ReadExactlyAsync(piece.AsMemory(0, (int)Math.Min(left, piece.Length)), cancel).ConfigureAwait(false);
+            return hashed.Sha256 == file.Sha256;
+        }
 
         /// <summary>A piece of another length than its place is left out, so that it cannot reach into the next file.</summary>
         public void Write(FilePiece piece, FileStream stage)

@@ -17,9 +17,15 @@ internal static class DatabaseFileList
             : null;
     }
 
+    /// <summary>What is wrong with the list itself; null if nothing is.</summary>
+    public static async Task<string?> DamageOfAsync(Backup backup, CancellationToken cancel) =>
+        backup.Manifest.DatabaseFilesSha256 is { } hash
+            ? await BackupFiles.DamageOfAsync(Path.Combine(backup.Folder, Name), hash, cancel).ConfigureAwait(false)
+            : null;
+
     /// <summary>Reads them before the database is copied, and returns their hashes. The others are counted as skipped.</summary>
     /// <param name="contents">Of the database.</param>
-    /// <param name="known">The hashes of earlier backups.</param>
+    /// <param name="known">What the files should be.</param>
     /// <param name="tally">Gets the files that are not sound.</param>
     /// <param name="cancel">Ends it.</param>
     public static async Task<Dictionary<string, string>> FindAsync(
@@ -35,9 +41,9 @@ internal static class DatabaseFileList
         {
             // Not through the stores: a file that is moved meanwhile keeps its pieces for a while, and its new store may be unknown here.
             var hash = await HashOfPiecesAsync(contents.Stores.Database, file, cancel).ConfigureAwait(false);
-            if (hash is not null && known.Accepts(file.Id, hash)) sound[file.Id] = hash;
+            if (hash is not null && known.Accepts(file, hash)) sound[file.Id] = hash;
             else if (await inventory.FindAsync(file.Id).ConfigureAwait(false) != file) continue; // It was deleted or moved.
-            else tally.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : BackupFiles.Differs(file));
+            else tally.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : file.Damaged);
         }
 
         return sound;
@@ -59,7 +65,7 @@ internal static class DatabaseFileList
     private static async Task<string?> HashOfPiecesAsync(DatabaseFileStore store, StoredFile file, CancellationToken cancel)
     {
         if (await store.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false) is not { } pieces) return null;
-        await using var content = new DownloadStream(pieces, file.Bytes, store.Name, cutShort: () => { });
+        await using var content = new DownloadStream(pieces, file.Bytes, store.Name);
         try
         {
             return await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false);

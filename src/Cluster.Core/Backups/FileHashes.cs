@@ -1,12 +1,15 @@
+using ActorCluster.Files;
+
 namespace ActorCluster.Backups;
 
 /// <summary>
-/// What each file should be, by the backups that have it. An upload never changes, so where they disagree, the oldest one counts.
+/// What each file should be. For one that was stored without a hash, the backups tell. An upload never changes, so where they
+/// disagree, the oldest one counts.
 /// </summary>
 internal sealed class FileHashes(IEnumerable<Backup> backups)
 {
-    private readonly Dictionary<string, string> _expected =
-        backups.OrderBy(backup => backup.Manifest.MadeAt).SelectMany(In).DistinctBy(entry => entry.Id).ToDictionary();
+    private readonly Lazy<Dictionary<string, string>> _ofBackups = new(
+        () => backups.OrderBy(backup => backup.Manifest.MadeAt).SelectMany(In).DistinctBy(entry => entry.Id).ToDictionary());
 
     public static FileHashes None { get; } = new([]);
 
@@ -14,8 +17,9 @@ internal sealed class FileHashes(IEnumerable<Backup> backups)
     public static IEnumerable<(string Id, string Sha256)> In(Backup backup) =>
         new BackupFiles(backup.Folder).EntriesIfSound(backup.Manifest.Files).Concat(DatabaseFileList.Of(backup) ?? []);
 
-    public bool Has(string id) => _expected.ContainsKey(id);
+    /// <summary>Null if nothing tells.</summary>
+    public string? Of(StoredFile file) => file.HasHash ? file.Sha256 : _ofBackups.Value.GetValueOrDefault(file.Id);
 
-    /// <summary>True also for a file that no backup has.</summary>
-    public bool Accepts(string id, string sha256) => _expected.GetValueOrDefault(id, sha256) == sha256;
+    /// <summary>True also if nothing tells.</summary>
+    public bool Accepts(StoredFile file, string sha256) => (Of(file) ?? sha256) == sha256;
 }

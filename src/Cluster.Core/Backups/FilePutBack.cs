@@ -13,11 +13,13 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     private readonly Dictionary<string, (StoredFile File, string Why)> _lost = [];
     private FileHashes _known = FileHashes.None;
 
-    /// <summary>Whether it reads each file whole, to find those that differ from their backup. Otherwise it reads the last byte.</summary>
+    /// <summary>Whether it reads each file whole, to find those that are damaged. Otherwise it reads the last byte.</summary>
     public bool ComparesContents { get; init; } = true;
 
-    /// <summary>Whether it replaces a file that differs. Without, it names that file, since the damage may be the backup's.</summary>
+    /// <summary>Whether it replaces a file without a hash that differs from its backup, although the damage may be the backup's.</summary>
     public bool ReplacesChanged { get; init; }
+
+    private List<StoredFile> LostFiles => [.. _lost.Values.Select(lost => lost.File)];
 
     /// <exception cref="HostException">The database or a store has failed.</exception>
     /// <exception cref="BackupException">A backup's database cannot be read.</exception>
@@ -41,42 +43,40 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             cancel.ThrowIfCancellationRequested();
             tally.Begin($"looking for lost files, after {read++:N0} files");
             var isChanged = false;
-            var problem = _known.Has(file.Id)
-                ? await contents.TryReadAsync(file, 0, CompareAsync, cancel).ConfigureAwait(false)
-                : await contents.CheckAsync(file, cancel).ConfigureAwait(false);
+            var check = !ComparesContents ? contents.CheckAsync(file, cancel)
+                : file.HasHash || _known.Of(file) is null ? contents.CompareAsync(file, cancel)
+                : contents.TryReadAsync(file, 0, CompareWithBackupAsync, cancel);
+            var problem = await check.ConfigureAwait(false);
             if (problem is not null || (isChanged && ReplacesChanged))
-                _lost[file.Id] = (file, $"{problem ?? BackupFiles.Differs(file)} No backup has a sound copy.");
+                _lost[file.Id] = (file, $"{problem ?? file.Damaged} No backup has a sound copy.");
             else if (isChanged)
-                tally.Skip($"{BackupFiles.Differs(file)} If its download is damaged, add --replace-changed.");
+                tally.Skip($"{file.Damaged} If its download is damaged, add --replace-changed.");
 
-            async Task CompareAsync(Stream content) =>
-                isChanged = !_known.Accepts(file.Id, await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false));
+            async Task CompareWithBackupAsync(Stream content) =>
+                isChanged = !_known.Accepts(file, await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false));
         }
     }
 
     private async Task FromFolderAsync(Backup backup, CancellationToken cancel)
     {
-        var copies = new BackupFiles(backup.Folder);
-        foreach (var (id, hash) in copies.Entries.Where(entry => _lost.ContainsKey(entry.Id) && _known.Accepts(entry.Id, entry.Sha256)))
+        var copies = new BackupFiles(backup.Folder) { Known = _known };
+        foreach (var file in LostFiles.Where(file => copies.HashFor(file) is not null))
         {
-            var copy = copies.PathOf(id);
-            if (!await BackupFiles.HasHashAsync(copy, hash, cancel).ConfigureAwait(false))
+            if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
-                _lost[id] = (_lost[id].File, $"The copy {copy} is missing or has changed.");
+                _lost[file.Id] = (file, problem);
                 continue;
             }
 
-            await using var content = File.OpenRead(copy);
-            await PutBackAsync(_lost[id].File, content, cancel).ConfigureAwait(false);
+            await using var content = File.OpenRead(copies.PathOf(file.Id));
+            await PutBackAsync(file, content, cancel).ConfigureAwait(false);
         }
     }
 
     private async Task FromDatabaseAsync(Backup backup, CancellationToken cancel)
     {
         var copies = new DatabaseFileCopies(backup);
-        var uploads = await new FileInventory(contents).UploadsAsync().Where(file => _lost.ContainsKey(file.Id)).ToListAsync(cancel)
-            .ConfigureAwait(false);
-        var inside = (await copies.AmongAsync(uploads, _known, cancel).ConfigureAwait(false)).ConvertAll(id => _lost[id].File);
+        var inside = await copies.AmongAsync(LostFiles, _known, cancel).ConfigureAwait(false);
         await foreach (var (file, content) in copies.ReadAsync(inside, cancel).ConfigureAwait(false))
             await PutBackAsync(file, content, cancel).ConfigureAwait(false);
     }
@@ -87,6 +87,6 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         var target = file.Store == DatabaseFileStore.Called ? contents.Stores.Preferred : contents.Stores.Named(file.Store);
         await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
         _lost.Remove(file.Id);
-        tally.Count(file.Bytes);
+        if (await contents.ExistsAsync(file.Id).ConfigureAwait(false)) tally.Count(file.Bytes);
     }
 }

@@ -18,6 +18,9 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// <summary>Files that are still read from the original's stores.</summary>
     public long Borrowed { get; private set; }
 
+    /// <summary>Why a store fails of which this restore needs nothing; else null.</summary>
+    public string? UnneededStoreFault { get; private set; }
+
     /// <summary>Where the copies go; null if none are made.</summary>
     public IFileStore? Target => adopts || backup.Manifest.Files is null ? null : contents.Stores.Preferred;
 
@@ -75,9 +78,9 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             if (contents.Stores.Preferred is GuardedFileStore store && await HasFilesAsync(store, cancel).ConfigureAwait(false))
                 throw InUse(store);
         }
-        catch (HostException)
+        catch (HostException cause)
         {
-            // This restore needs nothing of the store. Nodes report that it fails, and then its unknown objects.
+            UnneededStoreFault = cause.Message;
         }
     }
 
@@ -114,28 +117,21 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     private async Task CopyAsync(IFileStore target, FileTally tally, CancellationToken cancel)
     {
         var copies = new BackupFiles(backup.Folder);
-        var hashes = copies.Entries.DistinctBy(entry => entry.Id).ToDictionary();
         var inventory = new FileInventory(contents);
         var use = await inventory.UseAsync().ConfigureAwait(false);
         tally.Begin("restoring files", use.Sum(store => store.Borrowed));
         await foreach (var file in await inventory.BorrowedAsync().ConfigureAwait(false))
         {
             cancel.ThrowIfCancellationRequested();
-            var copy = copies.PathOf(file.Id);
-            if (!hashes.TryGetValue(file.Id, out var hash))
+            if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
-                tally.Skip($"The backup lacks the file {file.Id}.");
+                tally.Skip(problem);
+                continue;
             }
-            else if (!await BackupFiles.HasHashAsync(copy, hash, cancel).ConfigureAwait(false))
-            {
-                tally.Skip($"The copy {copy} is missing or has changed.");
-            }
-            else
-            {
-                await using var content = File.OpenRead(copy);
-                await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
-                tally.Count(file.Bytes);
-            }
+
+            await using var content = File.OpenRead(copies.PathOf(file.Id));
+            await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
+            tally.Count(file.Bytes);
         }
     }
 

@@ -38,6 +38,10 @@ internal sealed record Manifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DatabaseFilesSha256 { get; init; }
 
+    /// <summary>How many files were lost, damaged or unreadable when it was made.</summary>
+    [JsonIgnore]
+    public long MissingFiles => BrokenFiles + (Files?.Lost ?? 0);
+
     public static string CopyIn(string folder, string schema) => Path.GetFullPath(Path.Combine(folder, schema.Length == 0 ? "cluster.db" : "cluster.dump"));
 
     public static string HashOf(string file)

@@ -39,14 +39,20 @@ internal sealed class FileContents : IDisposable
     /// <summary>Whether all nodes read files outside the database. Until then new files go there.</summary>
     public Func<bool> MayLeaveDatabase { get; set; } = static () => true;
 
-    /// <summary>The last file whose download has found its content missing or too short; null for none.</summary>
+    /// <summary>The last file whose download has found its content missing, too short or damaged; null for none.</summary>
     public (string File, string Store)? LastLost { get => _lastLost?.Value; set => _lastLost = value is { } lost ? new(lost) : null; }
 
-    /// <summary>Stores the content of a new file.</summary>
-    public Task AddAsync(string file, Stream content, long length, CancellationToken cancel) =>
-        Stores.Preferred is GuardedFileStore other && MayLeaveDatabase()
-            ? WriteObjectAsync(file, content, length, other, cancel)
-            : Stores.Database.WriteAsync(file, content, length, cancel);
+    /// <summary>Stores the content of a new file. Returns the statement that records its hash, for the commit that completes it.</summary>
+    public async Task<StoreStatement> AddAsync(string file, Stream content, long length, CancellationToken cancel)
+    {
+        await using var hashed = new HashingStream(content);
+        await (Stores.Preferred is GuardedFileStore other && MayLeaveDatabase()
+            ? WriteObjectAsync(file, hashed, length, other, cancel)
+            : Stores.Database.WriteAsync(file, hashed, length, cancel)).ConfigureAwait(false);
+        return new(
+            $"INSERT INTO {Tables.Hashes}(file, sha256) SELECT id, @sha256 FROM {Tables.Files} WHERE id = @file ON CONFLICT DO NOTHING",
+            ("file", file), ("sha256", hashed.Sha256));
+    }
 
     /// <summary>
     /// Stores a file's content once more. Readers change to that copy when it is whole. One process at a time may call it.
@@ -80,28 +86,29 @@ internal sealed class FileContents : IDisposable
     }
 
     /// <summary>
-    /// A part of a file's content; null if it is gone. The stream throws <see cref="DownloadException"/> if it is cut short.
+    /// A part of a file's content; null if it is gone. The stream throws <see cref="DownloadException"/> if it is cut short, or if
+    /// it is the whole file and that is damaged.
     /// </summary>
     public async Task<Stream?> OpenAsync(string file, long offset, long length, CancellationToken cancel)
     {
-        var (key, store) = await LocateAsync(file).ConfigureAwait(false);
+        if (await LocateAsync(file).ConfigureAwait(false) is not [var (key, stored), ..]) return null;
+        var store = Stores.Recorded(stored.Store);
         if (await store.OpenAsync(key, offset, length, cancel).ConfigureAwait(false) is { } content)
-            return new DownloadStream(content, length, store.Name, cutShort: () => LastLost = (file, store.Name));
+        {
+            var sha256 = length == stored.Bytes ? stored.Sha256 : "";
+            return new DownloadStream(content, length, store.Name, sha256, lost: () => LastLost = (file, store.Name));
+        }
+
         if (await ExistsAsync(file).ConfigureAwait(false)) LastLost = (file, store.Name);
         return null;
     }
-
-    /// <summary>The problem of a file whose content is missing or too short, unlike one that a retry may read.</summary>
-    public static string Lost(StoredFile file) => file.Store == DatabaseFileStore.Called
-        ? $"Neither the database nor another store has the content of the file {file.Id}."
-        : $"The file store '{file.Store}' has lost the content of the file {file.Id}.";
 
     /// <summary>Passes a file's content to a reader, for work that must go on after one bad file.</summary>
     /// <returns>Why the content cannot be read; null if it was, or if the file has been deleted.</returns>
     /// <exception cref="HostException">The database or the whole store has failed.</exception>
     public async Task<string?> TryReadAsync(StoredFile file, long offset, Func<Stream, Task> read, CancellationToken cancel)
     {
-        var problem = Lost(file);
+        var problem = file.Lost;
         try
         {
             await using var content = await OpenAsync(file.Id, offset, file.Bytes - offset, cancel).ConfigureAwait(false);
@@ -120,6 +127,7 @@ internal sealed class FileContents : IDisposable
             if (cause.InnerException is HostException ofDatabase) throw ofDatabase;
             if (Stores.Named(file.Store) is GuardedFileStore other) await other.ProbeAsync().ConfigureAwait(false);
             if (cause.InnerException is not null) problem = $"The file {file.Id} cannot be read. {cause.Message}";
+            if (cause.IsDamage) problem = file.Damaged;
         }
 
         return await ExistsAsync(file.Id).ConfigureAwait(false) ? problem : null;
@@ -137,6 +145,12 @@ internal sealed class FileContents : IDisposable
         },
         cancel);
 
+    /// <summary>Reads a whole file, and so compares it with its hash. Of a file without one, it reads the last byte.</summary>
+    /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
+    public Task<string?> CompareAsync(StoredFile file, CancellationToken cancel) => file.HasHash
+        ? TryReadAsync(file, 0, content => content.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel), cancel)
+        : CheckAsync(file, cancel);
+
     /// <summary>Whether the file has not been deleted.</summary>
     public async Task<bool> ExistsAsync(string file, string condition = "TRUE") =>
         await Tables.ReadAsync($"SELECT 1 FROM {Tables.Files} WHERE id = @file AND {condition}", _ => true, ("file", file))
@@ -148,11 +162,12 @@ internal sealed class FileContents : IDisposable
         Tables.Dispose();
     }
 
-    private async Task<(string Key, IFileStore Store)> LocateAsync(string file) => await Tables.ReadAsync(
-        $"SELECT id, store FROM {Tables.Objects} WHERE file = @file AND state = {ObjectState.Current}",
-        row => (Key: row.GetString(0), Store: row.GetString(1)), ("file", file)).ConfigureAwait(false) is [var found, ..]
-        ? (found.Key, Stores.Recorded(found.Store))
-        : (file, Stores.Database);
+    private async Task<List<(string Key, StoredFile File)>> LocateAsync(string file) => await Tables.ReadAsync(
+        $"""
+        SELECT {await StoredFile.ColumnsAsync(Tables).ConfigureAwait(false)}, coalesce(o.id, f.id)
+        FROM {Tables.FilesWithObjects} WHERE f.id = @file
+        """,
+        row => (row.GetString(row.FieldCount - 1), StoredFile.Read(row)), ("file", file)).ConfigureAwait(false);
 
     private async Task WriteObjectAsync(string file, Stream content, long length, GuardedFileStore target, CancellationToken cancel)
     {

@@ -3,12 +3,6 @@ using ActorCluster.Entities;
 
 namespace ActorCluster.Files;
 
-/// <summary>A whole file, and where its content is.</summary>
-/// <param name="Id">The file's.</param>
-/// <param name="Bytes">Its length.</param>
-/// <param name="Store">The store's name.</param>
-internal sealed record StoredFile(string Id, long Bytes, string Store);
-
 /// <summary>What one store has.</summary>
 /// <param name="Store">Its name.</param>
 /// <param name="Files">Whole files.</param>
@@ -22,16 +16,13 @@ internal sealed class FileInventory(FileContents contents)
 {
     public const string PutBackAdvice = "To get lost files from the backups, run: actorcluster files put-back FOLDER";
 
-    private const string Store = $"coalesce(o.store, '{DatabaseFileStore.Called}')";
-
     private readonly FileTables _tables = contents.Tables;
 
     private static string PiecesWanted => $"((f.bytes - 1) / {ForwardStream.PieceBytes} + 1)";
 
     private string PiecesFound => $"(SELECT count(*) FROM {_tables.Pieces} p WHERE p.file = f.id)";
 
-    private string WholeFiles =>
-        $"{_tables.Files} f LEFT JOIN {_tables.Objects} o ON o.file = f.id AND o.state = {ObjectState.Current} WHERE f.message >= 0";
+    private string WholeFiles => $"{_tables.FilesWithObjects} WHERE f.message >= 0";
 
     public static string? BorrowedWarning(IEnumerable<StoreUse> stores) => stores.Sum(use => use.Borrowed) is > 0 and var count
         ? $"{count} files were stored by the cluster of which this database is a copy, so deletion and erasure leave their contents alone. "
@@ -45,7 +36,7 @@ internal sealed class FileInventory(FileContents contents)
             $"""
             SELECT store, count(bytes), CAST(coalesce(sum(bytes), 0) AS BIGINT), count(borrowed), count(*) - count(bytes)
             FROM (
-                SELECT {Store} AS store, f.bytes, CASE WHEN o.id IS NOT NULL AND NOT {isOwn} THEN 1 END AS borrowed
+                SELECT {StoredFile.StoreColumn} AS store, f.bytes, CASE WHEN o.id IS NOT NULL AND NOT {isOwn} THEN 1 END AS borrowed
                 FROM {WholeFiles}
                 UNION ALL
                 SELECT o.store, NULL, NULL FROM {_tables.Objects} o
@@ -78,30 +69,40 @@ internal sealed class FileInventory(FileContents contents)
     /// <summary>The files of which the database has all pieces.</summary>
     public IAsyncEnumerable<StoredFile> InsideDatabaseAsync() => WhereAsync($"o.id IS NULL AND {PiecesFound} >= {PiecesWanted}", []);
 
-    /// <summary>The id of each whole file, with the time of its upload in milliseconds since 1970.</summary>
-    public IAsyncEnumerable<(string Id, long At)> UploadsAsync() => _tables.EachAsync(
-        $"SELECT id, at FROM {_tables.Files} WHERE message >= 0 AND id > @after", row => (row.GetString(0), row.GetInt64(1)));
-
     public IAsyncEnumerable<StoredFile> OutsideDatabaseAsync() => WhereAsync("o.id IS NOT NULL", []);
 
     /// <summary>The files of other stores, and those that this one has only borrowed.</summary>
     public async Task<IAsyncEnumerable<StoredFile>> NotInAsync(IFileStore store)
     {
         var (isOwn, values) = await contents.Owners.IsOwnAsync("o.owner").ConfigureAwait(false);
-        return WhereAsync($"({Store} <> @store OR (o.id IS NOT NULL AND NOT {isOwn}))", [.. values, ("store", store.Name)]);
+        return WhereAsync(
+            $"({StoredFile.StoreColumn} <> @store OR (o.id IS NOT NULL AND NOT {isOwn}))", [.. values, ("store", store.Name)]);
     }
 
-    /// <summary>Reads the last byte of each file, and looks for objects that the database does not know.</summary>
-    public async Task<List<Finding>> CheckAsync(CancellationToken cancel)
+    /// <summary>Throws if a store with files of this user has failed.</summary>
+    public async Task ProbeStoresOfAsync(string user)
+    {
+        var stores = await _tables.ReadAsync(
+            $"SELECT DISTINCT {StoredFile.StoreColumn} FROM {WholeFiles} AND f.user_name = @user", row => row.GetString(0), ("user", user))
+            .ConfigureAwait(false);
+        foreach (var store in stores.Select(contents.Stores.Recorded).OfType<GuardedFileStore>())
+            await store.ProbeAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>Reads the last byte of each file or all of it, and looks for objects that the database does not know.</summary>
+    public async Task<List<Finding>> CheckAsync(bool comparesContents, FileTally tally, CancellationToken cancel)
     {
         Dictionary<string, string> unusable = [];
-        var lost = new FileTally();
+        var use = await UseAsync().ConfigureAwait(false);
+        tally.Begin("checking files", use.Sum(store => store.Files));
         await foreach (var file in AllAsync().ConfigureAwait(false))
         {
             try
             {
-                if (!unusable.ContainsKey(file.Store) && await contents.CheckAsync(file, cancel).ConfigureAwait(false) is { } problem)
-                    lost.Skip(problem);
+                if (unusable.ContainsKey(file.Store)) continue;
+                var check = comparesContents ? contents.CompareAsync(file, cancel) : contents.CheckAsync(file, cancel);
+                if (await check.ConfigureAwait(false) is { } problem) tally.Skip(problem);
+                tally.Count(file.Bytes);
             }
             catch (HostException cause)
             {
@@ -109,9 +110,9 @@ internal sealed class FileInventory(FileContents contents)
             }
         }
 
-        List<string> faults = [.. unusable.Values, .. lost.Problems];
-        if (lost.Skipped > 0) faults.Add($"In all, {lost.Skipped} files cannot be read. {PutBackAdvice}");
-        List<string?> warnings = [BorrowedWarning(await UseAsync().ConfigureAwait(false))];
+        List<string> faults = [.. unusable.Values, .. tally.Problems];
+        if (tally.Skipped > 0) faults.Add($"In all, {tally.Skipped} files are lost, damaged or unreadable. {PutBackAdvice}");
+        List<string?> warnings = [BorrowedWarning(use)];
         foreach (var store in contents.Stores.Others.Where(store => !unusable.ContainsKey(store.Name)))
         {
             try
@@ -131,7 +132,10 @@ internal sealed class FileInventory(FileContents contents)
         ];
     }
 
-    private IAsyncEnumerable<StoredFile> WhereAsync(string condition, (string, object)[] values) => _tables.EachAsync(
-        $"SELECT f.id, f.bytes, {Store} FROM {WholeFiles} AND f.id > @after AND {condition}",
-        row => new StoredFile(row.GetString(0), row.GetInt64(1), row.GetString(2)), values);
+    private async IAsyncEnumerable<StoredFile> WhereAsync(string condition, (string, object)[] values)
+    {
+        var columns = await StoredFile.ColumnsAsync(_tables).ConfigureAwait(false);
+        var files = _tables.EachAsync($"SELECT {columns} FROM {WholeFiles} AND f.id > @after AND {condition}", StoredFile.Read, values);
+        await foreach (var file in files.ConfigureAwait(false)) yield return file;
+    }
 }

@@ -20,6 +20,7 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
     public async Task SweepFileAsync(string file)
     {
         await stores.Database.DeleteAsync(file, default).ConfigureAwait(false);
+        if (await tables.HasHashesAsync().ConfigureAwait(false)) await DeleteHashesAsync([file]).ConfigureAwait(false);
         await DeleteObjectsAsync($"o.file = @file AND {IsOfNoFile}", [("file", file)], default).ConfigureAwait(false);
     }
 
@@ -37,6 +38,9 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
             """;
         await foreach (var file in tables.EachAsync(pieces, row => row.GetString(0)).ConfigureAwait(false))
             await stores.Database.DeleteAsync(file, stop).ConfigureAwait(false);
+        var hashes = tables.EachAsync($"SELECT file FROM {tables.Hashes} o WHERE file > @after AND {IsOfNoFile}", row => row.GetString(0));
+        await foreach (var files in hashes.Chunk(FileTables.PageSize).ConfigureAwait(false))
+            await DeleteHashesAsync(files).ConfigureAwait(false);
         var isDue = $"""
             ({IsOfNoFile}
                 OR (o.state = {ObjectState.Replaced} AND {tables.IsOlder("o.at", s_formerKeptFor)})
@@ -100,6 +104,10 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
             IsOfOneObject = true,
         };
     }
+
+    private Task DeleteHashesAsync(string[] files) => tables.WriteAsync(
+        $"DELETE FROM {tables.Hashes} AS o WHERE {tables.Store.Sql.Among("file", "files")} AND {IsOfNoFile}",
+        ("files", tables.Store.Sql.List(files)));
 
     private Task ForgetAsync(string id) => tables.WriteAsync($"DELETE FROM {tables.Objects} WHERE id = @id", ("id", id));
 }

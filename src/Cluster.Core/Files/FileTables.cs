@@ -15,6 +15,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     public const string ObjectsName = "ac_file_object";
     public const string MarkersName = "ac_file_marker";
     public const string OwnersName = "ac_file_owner";
+    public const string HashesName = "ac_file_hash";
 
     /// <summary>How many rows a list has at most.</summary>
     public const int PageSize = 1_000;
@@ -23,6 +24,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
 
     private readonly StoreReader _reader = new(store, PostgresSources.PoolSize / 2);
     private readonly Lazy<IStoreWriter> _writer = new(() => IStoreWriter.For(store, lanes: 1));
+    private volatile bool _hasHashes;
 
     public StoreAddress Store => store;
 
@@ -40,6 +42,9 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
 
     /// <summary>The <see cref="StoreMarker"/> of each store.</summary>
     public string Markers { get; } = store.Table(MarkersName);
+
+    /// <summary>The SHA-256 of each file as it was uploaded. Nodes of 0.3.0 and older store none.</summary>
+    public string Hashes { get; } = store.Table(HashesName);
 
     /// <summary>The first migration.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
@@ -73,9 +78,20 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
         """,
     ];
 
+    /// <summary>The third migration.</summary>
+    public static IReadOnlyList<string> ForHashes(StoreAddress store) =>
+        [$"CREATE TABLE IF NOT EXISTS {store.Table(HashesName)}(file TEXT PRIMARY KEY, sha256 TEXT NOT NULL)"];
+
+    /// <summary>The tool also works on a database that no node of this release has migrated.</summary>
+    public async Task<bool> HasHashesAsync() => _hasHashes
+        || (_hasHashes = await ReadAsync(store.Sql.CountNamed, row => row.GetInt64(0), ("name", Hashes)).ConfigureAwait(false) is [> 0]);
+
     /// <summary>The condition that the row <c>o</c> of <see cref="Objects"/> is the content of a whole file.</summary>
     public string IsNeeded =>
         $"(o.state = {ObjectState.Current} AND EXISTS (SELECT 1 FROM {Files} f WHERE f.id = o.file AND f.message >= 0))";
+
+    /// <summary>The rows <c>f</c> of <see cref="Files"/>, each with its current object <c>o</c> if it has one.</summary>
+    public string FilesWithObjects => $"{Files} f LEFT JOIN {Objects} o ON o.file = f.id AND o.state = {ObjectState.Current}";
 
     /// <summary>The condition that a time column, by the database's clock, is older.</summary>
     public string IsOlder(string column, TimeSpan age) => $"{column} <= {store.Sql.NowMs} - {(long)age.TotalMilliseconds}";

@@ -11,6 +11,8 @@ internal sealed class FileTally
     /// <summary>What is being done, such as "verifying the backup".</summary>
     public string Stage { get; private set; } = "starting";
 
+    public bool HasBegun { get; private set; }
+
     /// <summary>How many files the stage has; 0 if it is not about files.</summary>
     public long Total { get; private set; }
 
@@ -31,6 +33,7 @@ internal sealed class FileTally
 
     public void Begin(string stage, long total = 0)
     {
+        HasBegun = true;
         Stage = stage;
         Total = total;
     }

@@ -32,7 +32,8 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
             ? "No node has reached it yet. Configure it on the nodes first."
             : $"It lacks the object {recorded}, so it is not mounted, or is not the one that " + (isUnused
                 ? "the nodes use."
-                : $"has the files. If that one is gone for good, run: actorcluster files forget {store.Name}"));
+                : "has the files. If only that object was deleted, create it with any text (in a folder, below ma/). "
+                    + $"If the store is gone for good, run: actorcluster files forget {store.Name}"));
     }
 
     /// <summary>Writes a new one, and returns its key.</summary>

@@ -61,8 +61,9 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     public async Task WriteAsync(RoomFile file, Stream content, CancellationToken cancel)
     {
-        await Contents.AddAsync(file.Id, content, file.Bytes, cancel).ConfigureAwait(false);
-        await Tables.WriteAsync($"UPDATE {_files} SET message = 0 WHERE id = @id AND message = -1", ("id", file.Id)).ConfigureAwait(false);
+        var hash = await Contents.AddAsync(file.Id, content, file.Bytes, cancel).ConfigureAwait(false);
+        await Tables.WriteAsync([new($"UPDATE {_files} SET message = 0 WHERE id = @id AND message = -1", ("id", file.Id)), hash])
+            .ConfigureAwait(false);
     }
 
     public Task DropAsync(string id) => DropAsync(id, "TRUE");

@@ -13,7 +13,7 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
     public static readonly IReadOnlyList<Migration> Tables =
     [
         new("rooms", 1, RoomSchema.Statements), new("rooms", 2, RoomSchema.ForApplications), new("rooms", 3, RoomSchema.ForConversations),
-        new("files", 1, FileTables.Statements), new("files", 2, FileTables.ForStores),
+        new("files", 1, FileTables.Statements), new("files", 2, FileTables.ForStores), new("files", 3, FileTables.ForHashes),
         new("drafts", 1, DraftTable.Statements),
         new("mentions", 1, store => new MentionTables(store).Statements),
     ];

@@ -9,7 +9,7 @@ namespace ActorCluster.UserData;
 /// <summary>How a user's export names rooms, files and events (docs/user-data.md).</summary>
 internal static class ExportJson
 {
-    /// <summary>The endings of the empty entries of files whose content is gone, or cannot be read now.</summary>
+    /// <summary>The endings of the empty entries of files whose content is gone or damaged, or cannot be read now.</summary>
     public const string Lost = ".lost", Unreadable = ".unreadable";
 
     /// <summary>What ext4 and most other file systems take.</summary>

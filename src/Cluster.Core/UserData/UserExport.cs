@@ -21,18 +21,17 @@ internal sealed class UserExport(string user, RoomJournal journal)
 
     public async Task WriteAsync(Stream target, CancellationToken cancel)
     {
-        // First, because the messages name each file by its path, and a file that is cut short would break the whole export.
-        await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false))
-        {
-            if (await EndingOfAsync(file, cancel).ConfigureAwait(false) is { } ending) _missing[file.Id] = ending;
-        }
+        // Before the first byte, a caller over HTTP can still be told the cause.
+        await new FileInventory(journal.Files.Contents).ProbeStoresOfAsync(user).ConfigureAwait(false);
 
         // Not disposed after a failure: that would finish the file, and a part would look like the whole.
         var zip = new ZipArchive(target, ZipArchiveMode.Create, leaveOpen: true);
         await AddAsync(zip, "profile.json", WriteProfileAsync).ConfigureAwait(false);
-        await AddAsync(zip, "messages.json", json => WriteMessagesAsync(json, cancel)).ConfigureAwait(false);
+
+        // The files come first, because the messages name each by its path.
         await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false))
             await AddAsync(zip, file, cancel).ConfigureAwait(false);
+        await AddAsync(zip, "messages.json", json => WriteMessagesAsync(json, cancel)).ConfigureAwait(false);
         await zip.DisposeAsync().ConfigureAwait(false);
     }
 
@@ -43,21 +42,21 @@ internal sealed class UserExport(string user, RoomJournal journal)
         await write(json).ConfigureAwait(false);
     }
 
-    /// <summary>Null for a file that can be read.</summary>
+    /// <summary>Null for a file that is sound. It is read twice, because an entry that is begun cannot be taken back.</summary>
     /// <exception cref="HostException">The database or a whole store has failed.</exception>
     private async Task<string?> EndingOfAsync(RoomFile file, CancellationToken cancel)
     {
         var contents = journal.Files.Contents;
         if (await new FileInventory(contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored) return ExportJson.Lost;
-        if (await contents.CheckAsync(stored, cancel).ConfigureAwait(false) is not { } problem) return null;
-        return problem == FileContents.Lost(stored) ? ExportJson.Lost : ExportJson.Unreadable;
+        if (await contents.CompareAsync(stored, cancel).ConfigureAwait(false) is not { } problem) return null;
+        return problem == stored.Lost || problem == stored.Damaged ? ExportJson.Lost : ExportJson.Unreadable;
     }
 
     private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
-        await using var content =
-            _missing.ContainsKey(file.Id) ? null : await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false);
-        var path = ExportJson.PathOf(file, content is null ? _missing.GetValueOrDefault(file.Id, ExportJson.Lost) : "");
+        var ending = await EndingOfAsync(file, cancel).ConfigureAwait(false);
+        await using var content = ending is null ? await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false) : null;
+        var path = ExportJson.PathOf(file, content is null ? _missing[file.Id] = ending ?? ExportJson.Lost : "");
         await using var entry = zip.CreateEntry(path, CompressionLevel.NoCompression).Open();
         try
         {

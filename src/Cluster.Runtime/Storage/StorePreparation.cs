@@ -98,7 +98,11 @@ internal static class StorePreparation
             PostgresException { SqlState: "3D000" } => $"{place}: {((PostgresException)cause).MessageText}. Make it, or name another one in Cluster:Store:Postgres.",
             PostgresException { SqlState: "42501", MessageText: var text } when text.Contains("owner", StringComparison.Ordinal) =>
                 $"{place}: {text}. This version migrates the tables, so start its first node with the role that owns them.",
-            PostgresException { SqlState: "42501" } => $"{place}: {((PostgresException)cause).MessageText}. Let the user of Cluster:Store:Postgres make and write tables there: CREATE SCHEMA IF NOT EXISTS {store.Schema}; GRANT CREATE, USAGE ON SCHEMA {store.Schema} TO ...",
+            PostgresException { SqlState: "42501", MessageText: var text } =>
+                $"{place}: {text}. Let the user of Cluster:Store:Postgres make and write tables there: "
+                    + $"CREATE SCHEMA IF NOT EXISTS {store.Schema}; GRANT CREATE, USAGE ON SCHEMA {store.Schema} TO ... "
+                    + "If another role has made or restored the tables, also: "
+                    + $"GRANT ALL ON ALL TABLES IN SCHEMA {store.Schema} TO ...; GRANT ALL ON ALL SEQUENCES IN SCHEMA {store.Schema} TO ...",
             _ => null,
         };
     }

@@ -43,7 +43,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
         await Assert.ThrowsAsync<HostException>(site.TidyAsync);
         Assert.Contains("not mounted", (await site.ToolAsync("check")).Said, StringComparison.Ordinal);
-        Assert.Equal(ExitCodes.Refused, (await site.ToolAsync("backup", Path.Combine(site.Folder, "backups"))).Code);
+        Assert.Equal(1, (await site.ToolAsync("backup", Path.Combine(site.Folder, "backups"))).Code);
         await site.RunAsync("backup", Path.Combine(site.Folder, "backups"), "--without-files");
 
         Directory.Delete(Share); // It is still empty.
@@ -285,55 +285,6 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     }
 
     [Fact]
-    public async Task A_damaged_object_of_the_right_length_does_not_displace_its_backup_and_is_put_back()
-    {
-        var site = await NewSite().StartAsync();
-        var file = await site.SendAsync(5);
-        var whole = await site.BackUpAsync();
-        await File.WriteAllBytesAsync((await ObjectsAsync()).Single(), new byte[5]);
-
-        await site.ExpectToolAsync(
-            ["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", $"{file.Id} in the store 'folder' is damaged");
-        await site.ExpectToolAsync(["files", "put-back", site.Backups, "--replace-changed"], 0, "put back: 1 files");
-
-        await site.ExpectAsync(file.Id, 5);
-    }
-
-    [Fact]
-    public async Task A_missing_piece_of_a_file_in_the_database_is_found_and_put_back_from_the_backup_that_is_kept()
-    {
-        var site = await NewSite(store: "database").StartAsync();
-        var file = await site.SendAsync(900_000);
-        var whole = await site.BackUpAsync();
-        await site.AskAsync("DELETE FROM ac_file_part WHERE part = 1");
-
-        await site.ExpectToolAsync(["check"], 1, file.Id);
-        for (var night = 0; night < 2; night++)
-            await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", file.Id);
-        Assert.Equal(2, Directory.GetDirectories(site.Backups).Length);
-        await site.RunAsync("files", "put-back", site.Backups);
-        await site.ExpectAsync(file.Id, 900_000);
-    }
-
-    [Fact]
-    public async Task One_damaged_file_of_a_backup_stops_only_itself_and_comes_from_an_older_one()
-    {
-        var site = await NewSite().StartAsync();
-        var (damaged, sound) = (await site.SendAsync(5), await site.SendAsync(6));
-        await site.BackUpAsync();
-        var backup = await site.BackUpAsync();
-        await File.WriteAllBytesAsync(Path.Combine(backup, "files", damaged.Id), new byte[5]);
-        var restored = NewSite(change: Elsewhere);
-
-        await restored.ExpectToolAsync(["restore", backup], 1, "restored:", damaged.Id, "put-back");
-
-        await restored.StartAsync();
-        await restored.ExpectAsync(sound.Id, 6);
-        await restored.RunAsync("files", "put-back", site.Backups);
-        await restored.ExpectAsync(damaged.Id, 5);
-    }
-
-    [Fact]
     public async Task A_restore_adopts_only_the_backups_own_store_and_goes_on_only_where_it_has_written()
     {
         var site = await NewSite().StartAsync();
@@ -361,25 +312,6 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await restored.StartAsync();
         await restored.ExpectAsync(files.Item1.Id, 5);
         await restored.ExpectAsync(files.Item2.Id, 6);
-    }
-
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Damage_to_a_file_that_backups_have_only_inside_their_database_is_found_and_repaired(bool isMoved)
-    {
-        var site = await NewSite(store: "database").StartAsync();
-        await site.MarkedAsync();
-        var file = await site.SendAsync(5);
-        var whole = await site.BackUpAsync();
-        if (isMoved) await site.RunAsync("files", "move", "--to", "folder");
-        if (isMoved) await File.WriteAllBytesAsync((await ObjectsAsync()).Single(), new byte[5]);
-        else await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
-
-        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "is damaged");
-        await site.ExpectToolAsync(["files", "put-back", site.Backups, "--replace-changed"], 0, "put back: 1 files");
-
-        await site.ExpectAsync(file.Id, 5);
     }
 
     [Fact]
@@ -452,71 +384,6 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     }
 
     [Fact]
-    public async Task A_readable_file_that_differs_from_its_backup_is_replaced_only_on_request()
-    {
-        var site = await NewSite().StartAsync();
-        var file = await site.SendAsync(5);
-        var path = (await ObjectsAsync()).Single();
-        await File.WriteAllBytesAsync(path, new byte[5]);
-        await site.BackUpAsync();
-        await File.WriteAllBytesAsync(path, FileSite.Content(5));
-
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, file.Id, "--replace-changed");
-
-        await site.ExpectAsync(file.Id, 5);
-    }
-
-    [Fact]
-    public async Task Where_backups_disagree_the_oldest_counts_and_stays_as_long_as_the_other()
-    {
-        var site = await NewSite().StartAsync();
-        var file = await site.SendAsync(5);
-        var sound = await site.BackUpAsync();
-        await File.WriteAllBytesAsync((await ObjectsAsync()).Single(), new byte[5]);
-        await site.RunAsync("backup", $"{site.Backups}2");
-        var damaged = Directory.GetDirectories($"{site.Backups}2").Single();
-        Directory.Move(damaged, Path.Combine(site.Backups, Path.GetFileName(damaged)));
-
-        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "2"], 1, $"kept: {sound}");
-        await site.RunAsync("files", "put-back", site.Backups, "--replace-changed");
-        await site.ExpectAsync(file.Id, 5);
-        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "3"], 0, $"kept: {sound}");
-        await site.RunAsync("backup", site.Backups, "--keep", "3");
-
-        Assert.Equal(3, Directory.GetDirectories(site.Backups).Length);
-    }
-
-    [Fact]
-    public async Task Verify_and_restore_count_the_damaged_files_inside_a_backups_database()
-    {
-        var site = await NewSite(store: "database").StartAsync();
-        await site.SendAsync(5);
-        await site.BackUpAsync();
-        await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
-        await site.ExpectToolAsync(["backup", site.Backups], 1);
-        var backup = Directory.GetDirectories(site.Backups).Max()!;
-
-        Assert.Equal(1, (int?)(await ToolTests.JsonAsync("verify", backup))["brokenFiles"]);
-        await NewSite(store: "database", change: Elsewhere).ExpectToolAsync(["restore", backup], 1, "lost or damaged: 1", "put-back");
-    }
-
-    [Fact]
-    public async Task Verify_names_each_damaged_file()
-    {
-        var site = await NewSite().StartAsync();
-        var (changed, missing, sound) = (await site.SendAsync(5), await site.SendAsync(6), await site.SendAsync(7));
-        var backup = await site.BackUpAsync();
-        await File.WriteAllBytesAsync(Path.Combine(backup, "files", changed.Id), new byte[5]);
-        File.Delete(Path.Combine(backup, "files", missing.Id));
-
-        var (code, said) = await ToolTests.RunAsync("verify", backup);
-
-        Assert.Equal(1, code);
-        Assert.All([changed.Id, missing.Id, "2 of its 3 files"], text => Assert.Contains(text, said, StringComparison.Ordinal));
-        Assert.DoesNotContain(sound.Id, said, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task A_store_in_use_is_also_rejected_for_a_backup_from_before_its_first_file()
     {
         var site = await NewSite().StartAsync();
@@ -550,21 +417,6 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
 
         await restored.StartAsync();
         await restored.ExpectAsync(file.Id, 5);
-    }
-
-    [Fact]
-    public async Task Damage_that_was_moved_into_the_database_is_still_found_and_repaired()
-    {
-        var site = await NewSite().StartAsync();
-        var file = await site.SendAsync(5);
-        var whole = await site.BackUpAsync();
-        await File.WriteAllBytesAsync((await ObjectsAsync()).Single(), new byte[5]);
-        await site.RunAsync("files", "move", "--to", "database");
-
-        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "in the store 'database' is damaged");
-        await site.RunAsync("files", "put-back", site.Backups, "--replace-changed");
-
-        await site.ExpectAsync(file.Id, 5);
     }
 
     [Fact]
@@ -613,18 +465,6 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     }
 
     [Fact]
-    public async Task A_damaged_copy_in_a_newer_backup_does_not_displace_the_last_sound_one()
-    {
-        var site = await NewSite().StartAsync();
-        var file = await site.SendAsync(5);
-        var sound = await site.BackUpAsync();
-        await File.WriteAllBytesAsync(Path.Combine(await site.BackUpAsync(), "files", file.Id), new byte[5]);
-        File.Delete((await ObjectsAsync()).Single());
-
-        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "2"], 1, $"kept: {sound}");
-    }
-
-    [Fact]
     public async Task A_remnant_that_cannot_be_deleted_is_named_and_stops_no_backup()
     {
         var site = await NewSite().StartAsync();
@@ -633,6 +473,62 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         FaultPoints.Inject(point => point == new FaultPoint("delete", remnant) ? new UnauthorizedAccessException("Denied.") : null);
 
         await site.ExpectToolAsync(["backup", site.Backups], 0, "made:", $"{remnant} is no whole backup");
+    }
+
+    [Fact]
+    public async Task A_backup_of_a_clock_that_was_far_ahead_is_named_and_displaces_none()
+    {
+        var site = await NewSite().StartAsync();
+        var ahead = await Backup.MakeAsync(site.Address, new BackupShelf(site.Backups), DateTimeOffset.UtcNow.AddYears(9), default);
+        await site.RunAsync("backup", site.Backups);
+
+        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "2"], 0, $"{ahead.Folder} is dated in the future");
+
+        Assert.Equal(3, Directory.GetDirectories(site.Backups).Length);
+    }
+
+    [Fact]
+    public async Task A_backup_that_fails_half_way_exits_with_1_and_a_lost_marker_is_not_only_a_reason_to_forget_the_store()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        File.Delete((await ObjectsAsync()).Single());
+        File.Delete(Directory.GetFiles(Share, "marker-*", SearchOption.AllDirectories).Single());
+
+        await site.ExpectToolAsync(["backup", site.Backups], 1, "If only that object was deleted, create it");
+
+        Assert.Empty(Directory.GetDirectories(site.Backups));
+    }
+
+    [Fact]
+    public async Task A_restore_that_needs_nothing_of_a_store_says_that_it_cannot_reach_it()
+    {
+        var backup = await (await NewSite().StartAsync()).BackUpAsync();
+
+        await NewSite(change: options => options.Folder += "/unmounted").ExpectToolAsync(["restore", backup], 0, "does not exist");
+    }
+
+    [Fact]
+    public async Task An_export_begins_before_it_reads_a_file_unless_a_whole_store_fails()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        var data = site.Node.Get<IUserData>();
+        using var export = new MemoryStream();
+        long? writtenAtFirstRead = null;
+        FaultPoints.Inject(point =>
+        {
+            if (point.Action == "read") writtenAtFirstRead ??= export.Length;
+            return null;
+        });
+
+        await data.ExportAsync("ann", export);
+
+        Assert.True(writtenAtFirstRead > 0, $"{writtenAtFirstRead} bytes were written.");
+        export.SetLength(0);
+        Directory.Move(Share, $"{Share} away");
+        await Assert.ThrowsAsync<ChatRoomException>(() => data.ExportAsync("ann", export));
+        Assert.Equal(0, export.Length);
     }
 
     protected override void Elsewhere(FileStoreOptions options) => options.Folder = _root.CreateSubdirectory("elsewhere").FullName;

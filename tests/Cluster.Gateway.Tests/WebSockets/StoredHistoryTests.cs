@@ -114,5 +114,25 @@ public sealed class StoredHistoryTests : IDisposable
         Assert.Equal(0, (int)Assert.Single((await kim.AskAsync(3, "\"cmd\":\"rooms\""))["rooms"]!.AsArray())!["unread"]!);
     }
 
+    [Fact]
+    public async Task A_damaged_file_never_comes_whole_over_HTTP()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        await using var node = await RealNode.StartAsync(_folder);
+        await using var lea = await ChatUser.ConnectAsync("lea", node.Url);
+        await lea.Client.JoinAsync("yard", cancel);
+        var plan = await lea.Client.AttachAsync("yard", "plan.txt", new MemoryStream(new byte[600_000]), cancel: cancel);
+        await lea.Client.SayAsync("yard", "the plan", [plan], cancel: cancel);
+        await using var raw = await RawClient.GreetAsync(node.Url, "lea");
+        var path = (string)(await raw.AskAsync(1, $"\"cmd\":\"file\",\"room\":\"yard\",\"file\":\"{plan.Id}\""))["url"]!;
+        var address = new Uri(new UriBuilder(node.Url) { Scheme = "http" }.Uri, path);
+        using var http = new HttpClient();
+        Assert.Equal(600_000, (await http.GetByteArrayAsync(address, cancel)).Length);
+
+        _folder.Execute("UPDATE ac_file_part SET data = randomblob(length(data)) WHERE part = 1");
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => http.GetByteArrayAsync(address, cancel));
+    }
+
     public void Dispose() => _folder.Dispose();
 }

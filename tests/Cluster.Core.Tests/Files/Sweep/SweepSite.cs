@@ -13,7 +13,8 @@ namespace ActorCluster.Tests.Files.Sweep;
 /// <param name="options">The file store.</param>
 internal sealed class SweepSite(StoreAddress address, string storeOption, FileStoreOptions options) : IDisposable
 {
-    private static readonly string[] s_tables = ["ac_file", "ac_file_part", "ac_file_object", "ac_file_marker", "ac_file_owner"];
+    private static readonly string[] s_tables =
+        ["ac_file", "ac_file_hash", "ac_file_part", "ac_file_object", "ac_file_marker", "ac_file_owner"];
 
     private readonly Dictionary<string, byte[]> _savedObjects = [];
 
@@ -84,6 +85,7 @@ internal sealed class SweepSite(StoreAddress address, string storeOption, FileSt
         using (var node = NewNode()) await node.TidyAsync();
         Assert.Equal((await ReadAsync("o.id", "ac_file_object o JOIN ac_file f ON f.id = o.file")).Order(), (await ObjectsAsync()).Order());
         Assert.Empty(await ReadAsync("file", "ac_file_part WHERE file NOT IN (SELECT id FROM ac_file)"));
+        Assert.Equal((await ReadAsync("id", "ac_file")).Order(), (await ReadAsync("file", "ac_file_hash")).Order());
     }
 
     public async Task ExpectReadableAsync(IEnumerable<RoomFile> files)

@@ -1,0 +1,97 @@
+using ActorCluster.Files;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Backups;
+
+/// <summary>What an older backup has that the newer ones lack.</summary>
+/// <param name="OnlyCopies">Of how many files that still exist it has the newest sound copy.</param>
+/// <param name="Sound">Of the files that backups disagree about, those of which it has the sound copy.</param>
+/// <param name="Damaged">Those of which it has another.</param>
+internal sealed record BackupWorth(int OnlyCopies, IReadOnlySet<string> Sound, IReadOnlySet<string> Damaged);
+
+/// <summary>Deletes the older backups of a database.</summary>
+internal static class BackupPruning
+{
+    /// <summary>Whether a backup was made by a clock that was far ahead. It would otherwise count as the newest for years.</summary>
+    public static bool IsAhead(DateTimeOffset madeAt, DateTimeOffset now) => madeAt - now > TimeSpan.FromDays(1);
+
+    /// <summary>
+    /// Beyond the first few, a backup stays while it has the only copy of a file, or shows that the copy in one that stays is damaged.
+    /// </summary>
+    /// <param name="backups">The newest first.</param>
+    /// <param name="count">So many stay in any case.</param>
+    /// <returns>For each of the others, how many files it is needed for.</returns>
+    public static List<int> NeedsOf(IEnumerable<BackupWorth> backups, int count)
+    {
+        HashSet<string> disputed = [];
+        List<int> needs = [];
+        foreach (var (position, backup) in backups.Index())
+        {
+            var needed = backup.OnlyCopies + backup.Sound.Count(disputed.Contains);
+            if (position < count || needed > 0) disputed.UnionWith(backup.Damaged);
+            if (position >= count) needs.Add(needed);
+        }
+
+        return needs;
+    }
+
+    /// <summary>Leaves so many backups of this one's database, itself among them, and those that <see cref="NeedsOf"/> spares.</summary>
+    /// <returns>The spared ones, each with the number of files that it is needed for.</returns>
+    public static async Task<List<(Backup Backup, long Files)>> KeepAsync(BackupShelf shelf, int count, Backup made, StoreAddress store)
+    {
+        var others = shelf.Of(made.Manifest.Store, made.Manifest.Origin)
+            .Where(other => other.Manifest.MadeAt != made.Manifest.MadeAt && !IsAhead(other.Manifest.MadeAt, made.Manifest.MadeAt))
+            .ToList();
+        if (others.Count < count) return [];
+        var needs = NeedsOf(await WorthOfAsync(others, made, store).ConfigureAwait(false), count - 1);
+        List<(Backup, long)> spared = [];
+        foreach (var (old, needed) in others.Skip(count - 1).Zip(needs))
+        {
+            if (needed > 0) spared.Add((old, needed));
+            else BackupShelf.Delete(old);
+        }
+
+        return spared;
+    }
+
+    private static async Task<List<BackupWorth>> WorthOfAsync(List<Backup> others, Backup made, StoreAddress store)
+    {
+        var saved = FileHashes.In(made).Select(file => file.Id).ToHashSet();
+        using var contents = new FileContents(store);
+        var files = made.Manifest.Rows.ContainsKey(FileTables.ObjectsName)
+            ? await new FileInventory(contents).AllAsync().Where(file => !file.HasHash || !saved.Contains(file.Id)).ToListAsync()
+                .ConfigureAwait(false)
+            : [];
+        var unsaved = files.FindAll(file => !saved.Contains(file.Id));
+        var withoutHash = files.Where(file => !file.HasHash).ToDictionary(file => file.Id);
+        var known = new FileHashes(others);
+        var damaged = others.ConvertAll(old => FileHashes.In(old)
+            .Where(copy => withoutHash.TryGetValue(copy.Id, out var file) && !known.Accepts(file, copy.Sha256))
+            .Select(copy => copy.Id).ToHashSet());
+        var disputed = damaged.SelectMany(ids => ids).ToHashSet();
+        List<BackupWorth> worth = [];
+        foreach (var (old, ofOld) in others.Zip(damaged))
+        {
+            var sound = FileHashes.In(old).Select(copy => copy.Id).Where(disputed.Contains).Except(ofOld).ToHashSet();
+            worth.Add(new BackupWorth(await RemoveSavedAsync(unsaved, old, known).ConfigureAwait(false), sound, ofOld));
+        }
+
+        return worth;
+    }
+
+    /// <summary>Removes the files of which a backup has a sound copy, and returns their number.</summary>
+    /// <exception cref="IOException">A copy cannot be read, so nothing may be deleted.</exception>
+    private static async Task<int> RemoveSavedAsync(List<StoredFile> unsaved, Backup backup, FileHashes known)
+    {
+        if (unsaved.Count == 0) return 0;
+        var copies = new BackupFiles(backup.Folder) { Known = known };
+        HashSet<StoredFile> sound = [.. await new DatabaseFileCopies(backup).AmongAsync(unsaved, known, default).ConfigureAwait(false)];
+        foreach (var file in unsaved)
+        {
+            if (copies.HashFor(file) is { } hash && await BackupFiles.HasHashAsync(copies.PathOf(file.Id), hash, default).ConfigureAwait(false))
+                sound.Add(file);
+        }
+
+        return unsaved.RemoveAll(sound.Contains);
+    }
+}
