@@ -28,6 +28,10 @@ internal sealed class LongWork(ParseResult given, FileTally tally, string nextSt
     /// <summary>Whether it has changed something, so that a failure is more than a rejection.</summary>
     public Func<bool> HasBegun { get; init; } = static () => true;
 
+    /// <summary>The outcome names only the first few problems, so this prints the others beside the progress.</summary>
+    public static FileTally TallyThatNamesAll(ParseResult given) =>
+        new() { FurtherProblem = problem => given.InvocationConfiguration.Error.WriteLine(Output.Plain(problem)) };
+
     /// <summary>Whether it is a failure of a disk, a store or the database, and no bug.</summary>
     public static bool IsFailure(Exception cause) => cause is BackupException or HostException || StoreUnavailableException.IsCause(cause);
 

@@ -31,7 +31,7 @@ public sealed class ToolExitCodeTests : IAsyncDisposable
         File.Delete(Directory.GetFiles(share, "*", SearchOption.AllDirectories).Single(path => Path.GetFileName(path).Length == 32));
 
         var (code, said) = await RunAsync("user", "export", "ann", _cluster.Folder.At("part.zip"));
-        Assert.True(code == 1 && said.Contains("lacks 1 files", StringComparison.Ordinal), $"{code}: {said}");
+        Assert.True(code == 1 && said.Contains("lacks 1 lost", StringComparison.Ordinal), $"{code}: {said}");
         await Await.UntilAsync(
             "the list of tasks exits with 1", TimeSpan.FromSeconds(30),
             async () => await RunAsync("tasks") is (1, var list) && list.Contains("failing", StringComparison.Ordinal),
@@ -57,7 +57,8 @@ public sealed class ToolExitCodeTests : IAsyncDisposable
 
         await Await.UntilAsync(
             "the tool names the store", TimeSpan.FromSeconds(45),
-            () => Task.FromResult(Said().Contains("retried: The file store 'folder'", StringComparison.Ordinal)), () => Task.FromResult(Said()));
+            () => Task.FromResult(Said().Contains("retried: The file store 'folder'", StringComparison.Ordinal)),
+            () => Task.FromResult(Said()));
         Directory.Move($"{share} away", share);
         Assert.Equal(0, await erasure.WaitAsync(TimeSpan.FromSeconds(45)));
 

@@ -146,7 +146,8 @@ internal static class BackupVerbs
         }
 
         if (restore.Files.UnneededStoreFault is { } fault)
-            await error.WriteLineAsync($"the backup needs nothing of this store, but nodes will: {Output.Plain(fault)}").ConfigureAwait(false);
+            await error.WriteLineAsync($"the backup needs nothing of this store, but nodes will: {Output.Plain(fault)}")
+                .ConfigureAwait(false);
         if (restore.Files.Borrowed is > 0 and var count)
             await error.WriteLineAsync($"{count:N0} files are not in the backup, and are read from their former stores")
                 .ConfigureAwait(false);

@@ -59,7 +59,7 @@ internal static class CheckVerb
     private static async Task<List<Finding>> ExamineFilesAsync(StoreAddress store, ParseResult given)
     {
         using var files = FileOption.Open(given, store);
-        var tally = new FileTally();
+        var tally = LongWork.TallyThatNamesAll(given);
         List<Finding> found = [];
         await new LongWork(given, tally, "It has changed nothing.") { HasBegun = () => false }.RunAsync(async cancel =>
             found = await new FileInventory(files).CheckAsync(given.GetValue(s_contents), tally, cancel).ConfigureAwait(false))

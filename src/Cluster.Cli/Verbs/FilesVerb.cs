@@ -17,8 +17,11 @@ internal static class FilesVerb
     private static readonly Option<string> s_to = new("--to") { Description = "database, folder or s3.", Required = true };
     private static readonly Option<bool> s_yes = new("--yes") { Description = "Confirms it." };
     private static readonly Option<bool> s_despiteLost = new("--despite-lost-files") { Description = "Prunes although files are lost." };
-    private static readonly Option<bool> s_replaceChanged =
-        new("--replace-changed") { Description = "Also replaces the files from before 0.4.0 that differ from their backup." };
+    private static readonly Option<string[]> s_replaceChanged = new("--replace-changed")
+    {
+        Description = $"Also replaces this file from before 0.4.0, which differs from its backup; or {FilePutBack.All}. May be repeated.",
+        HelpName = "ID",
+    };
     private static readonly Argument<string> s_store = new("STORE") { Description = "folder or s3." };
     private static readonly Argument<string> s_backups = new("FOLDER") { Description = "One backup, or the folder that has all." };
 
@@ -30,7 +33,7 @@ internal static class FilesVerb
             With(new("adopt", "Lets this cluster delete the files of the one that it was moved or copied from.") { s_yes }, AdoptAsync));
         verb.Add(With(new("forget", "Gives up a store that is gone for good, with all its files.") { s_store, s_yes }, ForgetAsync));
         verb.Add(With(
-            new("put-back", "Gets the files that a store has lost or damaged from backups, while nodes run.") { s_backups, s_replaceChanged },
+            new("put-back", "Gets lost and damaged files from backups, while nodes run.") { s_backups, s_replaceChanged },
             PutBackAsync));
         verb.Add(With(new("prune", "Deletes the objects that the database does not know.") { s_yes, s_despiteLost }, PruneAsync));
         return verb;
@@ -85,7 +88,7 @@ internal static class FilesVerb
         }
 
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
-        var tally = new FileTally();
+        var tally = LongWork.TallyThatNamesAll(given);
         await new LongWork(given, tally, Resume).RunAsync(new FileMove(contents, target, tally).RunAsync).ConfigureAwait(false);
         return Told(
             given, tally, new JsonObject { ["moved"] = tally.Files, ["bytes"] = tally.Bytes, ["unread"] = tally.Skipped },
@@ -101,8 +104,9 @@ internal static class FilesVerb
             await given.InvocationConfiguration.Error.WriteLineAsync(Output.Plain(warning)).ConfigureAwait(false);
         if (backups.Count == 0) throw new RefusalException($"{folder} has no backup. Name one backup, or the folder that has all.");
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
-        var tally = new FileTally();
-        var putBack = new FilePutBack(contents, backups, tally) { ReplacesChanged = given.GetValue(s_replaceChanged) };
+        var tally = LongWork.TallyThatNamesAll(given);
+        var replaceable = (given.GetValue(s_replaceChanged) ?? []).Select(id => id.Trim()).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var putBack = new FilePutBack(contents, backups, tally) { Replaceable = replaceable };
         await new LongWork(given, tally, Resume).RunAsync(putBack.RunAsync).ConfigureAwait(false);
         return Told(
             given, tally, new JsonObject { ["putBack"] = tally.Files, ["bytes"] = tally.Bytes, ["lost"] = tally.Skipped },
@@ -202,6 +206,8 @@ internal static class FilesVerb
             using var contents = FileOption.Open(given, store);
             try
             {
+                if (await contents.Owners.IsSecretUnknownAsync().ConfigureAwait(false))
+                    throw new RefusalException("no node of this database has used the secret in Cluster__Secret. Correct or unset it.");
                 return await run(given, contents, cancel).ConfigureAwait(false);
             }
             catch (Exception cause) when (cause is BackupException || StoreUnavailableException.IsCause(cause))

@@ -33,7 +33,7 @@ internal static class UserVerb
             {
                 people.Line(path);
                 if (missing > 0)
-                    people.Line($"It lacks {missing:N0} files that are lost or unreadable. To see why, run: actorcluster check");
+                    people.Line($"It lacks {missing:N0} lost, damaged or unreadable files. To see why, run: actorcluster check --contents");
             });
             return missing == 0 ? 0 : 1;
         });
@@ -66,7 +66,8 @@ internal static class UserVerb
             if ($"{erasure["state"]}" != "Done")
             {
                 if (sinceProgress.Elapsed < s_progressEvery) continue;
-                await progress.WriteLineAsync(Output.Plain(await ProgressOfAsync(call, erasure).ConfigureAwait(false))).ConfigureAwait(false);
+                var line = await ProgressOfAsync(call, erasure).ConfigureAwait(false);
+                await progress.WriteLineAsync(Output.Plain(line)).ConfigureAwait(false);
                 sinceProgress.Restart();
                 continue;
             }

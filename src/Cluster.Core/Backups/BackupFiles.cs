@@ -14,9 +14,11 @@ internal sealed record BackedUpFiles(long Count, string Sha256, long Lost);
 /// <summary>A backup's copies of the files outside the database: <c>files/ID</c>, and an index in the format of <c>sha256sum</c>.</summary>
 internal sealed class BackupFiles(string folder)
 {
+    public const string IndexName = "files.sha256";
+
     private const string Files = "files";
 
-    private readonly string _index = Path.Combine(folder, "files.sha256");
+    private readonly string _index = Path.Combine(folder, IndexName);
 
     /// <summary>What the files should be.</summary>
     public FileHashes Known { get; init; } = FileHashes.None;
@@ -61,6 +63,9 @@ internal sealed class BackupFiles(string folder)
         await foreach (var file in inventory.OutsideDatabaseAsync().ConfigureAwait(false))
         {
             if (File.Exists(PathOf(file.Id))) continue;
+
+            // Made again, it would be readable for all users.
+            if (!Directory.Exists(folder)) throw new BackupException($"{folder} was deleted. Let only one backup run at a time.");
             Directory.CreateDirectory(Path.Combine(folder, Files));
             var line = await CopyAsync(contents, file, tally, cancel).ConfigureAwait(false);
             FaultPoints.Pass("write", _index);

@@ -88,8 +88,12 @@ internal static class BackupPruning
         HashSet<StoredFile> sound = [.. await new DatabaseFileCopies(backup).AmongAsync(unsaved, known, default).ConfigureAwait(false)];
         foreach (var file in unsaved)
         {
-            if (copies.HashFor(file) is { } hash && await BackupFiles.HasHashAsync(copies.PathOf(file.Id), hash, default).ConfigureAwait(false))
-                sound.Add(file);
+            // A copy whose line of the index is lost may still be the only one.
+            var path = copies.PathOf(file.Id);
+            var isSound = copies.HashFor(file) is { } hash
+                ? await BackupFiles.HasHashAsync(path, hash, default).ConfigureAwait(false)
+                : File.Exists(path);
+            if (isSound) sound.Add(file);
         }
 
         return unsaved.RemoveAll(sound.Contains);

@@ -42,7 +42,7 @@ internal sealed class BackupShelf(string folder)
     public UnfinishedBackup Begin(DateTimeOffset now)
     {
         var remnants = Folders(UnfinishedBackup.Ending)
-            .Where(found => now - found.At > GivenUpAfter || UnfinishedBackup.IsAbandoned(found.Path));
+            .Where(found => UnfinishedBackup.IsAbandoned(found.Path) ?? now - found.At > GivenUpAfter);
         _undeleted = [.. remnants.Concat(Folders(Pruned)).Select(found => TryDelete(found.Path)).OfType<string>()];
         return new UnfinishedBackup(Path.Combine(folder, now.UtcDateTime.ToString(Time, CultureInfo.InvariantCulture)));
     }
@@ -73,7 +73,7 @@ internal sealed class BackupShelf(string folder)
     {
         try
         {
-            Backup.At(path);
+            Open(path);
             return null;
         }
         catch (BackupException cause)
@@ -84,9 +84,28 @@ internal sealed class BackupShelf(string folder)
         }
     }
 
+    /// <exception cref="BackupException">Its manifest or a list of its files cannot be read.</exception>
+    private static Backup Open(string path)
+    {
+        var backup = Backup.At(path);
+        try
+        {
+            foreach (var list in ((string[])[BackupFiles.IndexName, DatabaseFileList.Name]).Select(name => Path.Combine(path, name)))
+            {
+                if (File.Exists(list)) File.OpenHandle(list).Dispose();
+            }
+
+            return backup;
+        }
+        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
+        {
+            throw new BackupException(cause.Message);
+        }
+    }
+
     private static Backup? Read(string path)
     {
-        try { return Backup.At(path); }
+        try { return Open(path); }
         catch (BackupException) { return null; }
     }
 

@@ -12,20 +12,18 @@ internal sealed class DatabaseFileCopies(Backup backup)
     /// <summary>A dump has its rows in any order, so they are sorted in a temporary file. Only a single file exceeds this.</summary>
     private const long StagedBytesMax = 1L << 30;
 
-    /// <summary>
-    /// Those of these files that it has; none if the copy has changed. A backup of 0.3.0 has no list, so it may have any older file.
-    /// </summary>
-    /// <remarks>A copy that differs from what is <paramref name="known"/> does not count.</remarks>
+    /// <summary>Those of these files that it has; none if the copy has changed.</summary>
+    /// <remarks>A listed copy that differs from what is <paramref name="known"/> does not count.</remarks>
+    /// <exception cref="BackupException">The copy cannot be read.</exception>
     public async Task<List<StoredFile>> AmongAsync(IEnumerable<StoredFile> files, FileHashes known, CancellationToken cancel)
     {
         if (backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) == 0) return [];
-        var madeAt = backup.Manifest.MadeAt.ToUnixTimeMilliseconds();
-        List<StoredFile> inside = DatabaseFileList.Of(backup)?.ToDictionary() is { } listed
-            ? [.. files.Where(file => listed.TryGetValue(file.Id, out var hash) && known.Accepts(file, hash))]
-            : [.. files.Where(file => file.At <= madeAt)];
-        return inside.Count > 0 && await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false)
-            ? inside
-            : [];
+        var listed = DatabaseFileList.Of(backup)?.ToDictionary();
+        List<StoredFile> inside =
+            [.. files.Where(file => listed is null || (listed.TryGetValue(file.Id, out var hash) && known.Accepts(file, hash)))];
+        if (inside.Count == 0 || !await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false))
+            return [];
+        return listed is null ? await SearchAsync(inside, cancel).ConfigureAwait(false) : inside;
     }
 
     /// <summary>
@@ -49,6 +47,17 @@ internal sealed class DatabaseFileCopies(Backup backup)
                 yield return (staged.File, stage);
             }
         }
+    }
+
+    /// <summary>For a backup of 0.3.0, which has no list. Only the files that it turns out to have are staged.</summary>
+    private async Task<List<StoredFile>> SearchAsync(List<StoredFile> files, CancellationToken cancel)
+    {
+        HashSet<string> present = [];
+        await BackupMethod.For(backup.IsPostgres)
+            .ReadPiecesAsync(backup, files.Select(file => file.Id).ToHashSet(), piece => present.Add(piece.File), cancel)
+            .ConfigureAwait(false);
+        return await ReadAsync(files.Where(file => present.Contains(file.Id)), cancel).Select(copy => copy.File).ToListAsync(cancel)
+            .ConfigureAwait(false);
     }
 
     private static IEnumerable<Dictionary<string, StagedFile>> Batches(IEnumerable<StoredFile> files)

@@ -6,7 +6,7 @@ namespace ActorCluster.Backups;
 /// <summary>The sound files inside a backup's database: a line for each, with its SHA-256 and its id.</summary>
 internal static class DatabaseFileList
 {
-    private const string Name = "in-database.txt";
+    public const string Name = "in-database.txt";
 
     /// <summary>Null for a backup of 0.3.0 or older, and if the list has changed.</summary>
     public static IEnumerable<(string Id, string Sha256)>? Of(Backup backup)

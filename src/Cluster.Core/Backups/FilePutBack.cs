@@ -10,16 +10,19 @@ namespace ActorCluster.Backups;
 /// <param name="tally">Counts the files that are back, and as skipped those of which no backup has a sound copy.</param>
 internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> backups, FileTally tally)
 {
+    /// <summary>Stands for any id in <see cref="Replaceable"/>.</summary>
+    public const string All = "all";
+
     private readonly Dictionary<string, (StoredFile File, string Why)> _lost = [];
     private FileHashes _known = FileHashes.None;
 
     /// <summary>Whether it reads each file whole, to find those that are damaged. Otherwise it reads the last byte.</summary>
     public bool ComparesContents { get; init; } = true;
 
-    /// <summary>Whether it replaces a file without a hash that differs from its backup, although the damage may be the backup's.</summary>
-    public bool ReplacesChanged { get; init; }
+    /// <summary>Files without a hash that it replaces if they differ, although the damage may be the backup's.</summary>
+    public IReadOnlySet<string> Replaceable { get; init; } = new HashSet<string>();
 
-    private List<StoredFile> LostFiles => [.. _lost.Values.Select(lost => lost.File)];
+    private List<StoredFile> StillLost => [.. _lost.Values.Select(lost => lost.File)];
 
     /// <exception cref="HostException">The database or a store has failed.</exception>
     /// <exception cref="BackupException">A backup's database cannot be read.</exception>
@@ -47,10 +50,10 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
                 : file.HasHash || _known.Of(file) is null ? contents.CompareAsync(file, cancel)
                 : contents.TryReadAsync(file, 0, CompareWithBackupAsync, cancel);
             var problem = await check.ConfigureAwait(false);
-            if (problem is not null || (isChanged && ReplacesChanged))
+            if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
                 _lost[file.Id] = (file, $"{problem ?? file.Damaged} No backup has a sound copy.");
             else if (isChanged)
-                tally.Skip($"{file.Damaged} If its download is damaged, add --replace-changed.");
+                tally.Skip($"{file.Damaged} If its download is damaged, add: --replace-changed {file.Id}");
 
             async Task CompareWithBackupAsync(Stream content) =>
                 isChanged = !_known.Accepts(file, await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false));
@@ -60,7 +63,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     private async Task FromFolderAsync(Backup backup, CancellationToken cancel)
     {
         var copies = new BackupFiles(backup.Folder) { Known = _known };
-        foreach (var file in LostFiles.Where(file => copies.HashFor(file) is not null))
+        foreach (var file in StillLost.Where(file => copies.HashFor(file) is not null))
         {
             if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
@@ -76,7 +79,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     private async Task FromDatabaseAsync(Backup backup, CancellationToken cancel)
     {
         var copies = new DatabaseFileCopies(backup);
-        var inside = await copies.AmongAsync(LostFiles, _known, cancel).ConfigureAwait(false);
+        var inside = await copies.AmongAsync(StillLost, _known, cancel).ConfigureAwait(false);
         await foreach (var (file, content) in copies.ReadAsync(inside, cancel).ConfigureAwait(false))
             await PutBackAsync(file, content, cancel).ConfigureAwait(false);
     }

@@ -136,8 +136,8 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     }
 
     /// <summary>
-    /// Forgets the original's objects that no file needs. So it does with those of the skipped files, if their store's name now means
-    /// another place: such a file is lost, not borrowed.
+    /// Forgets the original's objects that no file needs. So it does with those of the skipped files, unless this restore still has
+    /// their store: such a file is lost, not borrowed.
     /// </summary>
     private async Task DetachFromOriginalAsync(IFileStore target, FileTally tally, CancellationToken cancel)
     {
@@ -149,8 +149,10 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
                 tally.Skip($"The backup lacks the file {id}.");
         }
 
+        var sql = _tables.Store.Sql;
+        var originals = contents.Stores.Others.Where(store => store != target).Select(store => store.Name).ToList();
         await _tables.WriteAsync(
-            $"DELETE FROM {_tables.Objects} AS o WHERE NOT {isOwn} AND (o.store = @store OR NOT {_tables.IsNeeded})",
-            [.. values, ("store", target.Name)]).ConfigureAwait(false);
+            $"DELETE FROM {_tables.Objects} AS o WHERE NOT {isOwn} AND NOT ({sql.Among("o.store", "stores")} AND {_tables.IsNeeded})",
+            [.. values, ("stores", sql.List(originals))]).ConfigureAwait(false);
     }
 }

@@ -79,6 +79,10 @@ internal sealed record Manifest(
         {
             throw new BackupException($"{file} is damaged: {unread.Message}");
         }
+        catch (IOException unread)
+        {
+            throw new BackupException($"{file} cannot be read: {unread.Message}");
+        }
     }
 
     public void Write(string folder)

@@ -23,15 +23,19 @@ internal sealed class UnfinishedBackup : IDisposable
 
     public string Folder { get; }
 
-    /// <summary>False also if that cannot be told, as for a folder of 0.3.0 or of another user.</summary>
-    public static bool IsAbandoned(string folder)
+    /// <summary>Null if its lock does not tell, as for a folder of 0.3.0 or of another user.</summary>
+    public static bool? IsAbandoned(string folder)
     {
         try
         {
             Lock(folder, FileMode.Open).Dispose();
             return true;
         }
-        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
+        catch (Exception cause) when (cause is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+        catch (IOException)
         {
             return false;
         }

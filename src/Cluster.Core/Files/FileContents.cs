@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using ActorCluster.Entities;
 using ActorCluster.Storage;
@@ -14,8 +13,6 @@ internal sealed class FileContents : IDisposable
 {
     /// <summary>No write takes longer, so an older pending object is abandoned.</summary>
     public static readonly TimeSpan WriteMax = TimeSpan.FromHours(20);
-
-    private volatile StrongBox<(string File, string Store)>? _lastLost;
 
     public FileContents(StoreAddress store)
     {
@@ -36,11 +33,10 @@ internal sealed class FileContents : IDisposable
 
     public StrayObjects Strays { get; }
 
+    public LostFiles Lost { get; } = new();
+
     /// <summary>Whether all nodes read files outside the database. Until then new files go there.</summary>
     public Func<bool> MayLeaveDatabase { get; set; } = static () => true;
-
-    /// <summary>The last file whose download has found its content missing, too short or damaged; null for none.</summary>
-    public (string File, string Store)? LastLost { get => _lastLost?.Value; set => _lastLost = value is { } lost ? new(lost) : null; }
 
     /// <summary>Stores the content of a new file. Returns the statement that records its hash, for the commit that completes it.</summary>
     public async Task<StoreStatement> AddAsync(string file, Stream content, long length, CancellationToken cancel)
@@ -96,10 +92,10 @@ internal sealed class FileContents : IDisposable
         if (await store.OpenAsync(key, offset, length, cancel).ConfigureAwait(false) is { } content)
         {
             var sha256 = length == stored.Bytes ? stored.Sha256 : "";
-            return new DownloadStream(content, length, store.Name, sha256, lost: () => LastLost = (file, store.Name));
+            return new DownloadStream(content, length, store.Name, sha256, lost: () => Lost.Add(stored));
         }
 
-        if (await ExistsAsync(file).ConfigureAwait(false)) LastLost = (file, store.Name);
+        if (await ExistsAsync(file).ConfigureAwait(false)) Lost.Add(stored);
         return null;
     }
 

@@ -75,6 +75,20 @@ internal sealed class FileOwners(FileTables tables)
             .ConfigureAwait(false) is not [];
     }
 
+    /// <summary>Whether the tool has a secret that no node of this database uses, so that what it wrote would be nobody's.</summary>
+    public async Task<bool> IsSecretUnknownAsync()
+    {
+        if (Secrets is null) return false;
+        var self = await SelfAsync().ConfigureAwait(false);
+        var seals = await tables.ReadAsync(
+            $"""
+            SELECT seal FROM {tables.Owners}
+            WHERE origin = @origin AND at > 0 AND seal <> '' AND EXISTS (SELECT 1 FROM {tables.Markers})
+            """,
+            row => row.GetString(0), ("origin", self.Origin)).ConfigureAwait(false);
+        return seals.Count > 0 && !seals.Intersect(self.Seals).Any();
+    }
+
     /// <summary>Makes all objects this cluster's.</summary>
     public async Task AdoptAllAsync()
     {

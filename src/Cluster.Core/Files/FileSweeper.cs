@@ -15,29 +15,44 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
 
     private string IsOfNoFile => $"NOT EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file)";
 
+    /// <summary>The present store of the file of the row <c>o</c>; empty if it is the database, or the file is gone.</summary>
+    private string Successor => $"""
+        coalesce((
+            SELECT min(c.store) FROM {tables.Objects} c JOIN {tables.Files} f ON f.id = c.file
+            WHERE c.file = o.file AND c.state = {ObjectState.Current} AND f.message >= 0), '')
+        """;
+
     /// <summary>Deletes the content of a file whose row is gone.</summary>
     /// <exception cref="HostException">The database or a store has failed; <see cref="SweepAsync"/> does the rest.</exception>
     public async Task SweepFileAsync(string file)
     {
         await stores.Database.DeleteAsync(file, default).ConfigureAwait(false);
         if (await tables.HasHashesAsync().ConfigureAwait(false)) await DeleteHashesAsync([file]).ConfigureAwait(false);
-        await DeleteObjectsAsync($"o.file = @file AND {IsOfNoFile}", [("file", file)], default).ConfigureAwait(false);
+        await DeleteObjectsAsync($"o.file = @file AND {IsOfNoFile}", [("file", file)], new(stores), default).ConfigureAwait(false);
     }
 
-    /// <summary>Deletes all that is due. A store or an object that fails does not hold up the others.</summary>
+    /// <summary>
+    /// Deletes all that is due. A store or an object that fails does not hold up the others. The former copy of a moved file stays
+    /// while its new store fails, since it may be the last one.
+    /// </summary>
     /// <exception cref="HostException">Something is left.</exception>
     public async Task SweepAsync(CancellationToken stop)
     {
-        var pieces = $"""
-            SELECT DISTINCT p.file FROM {tables.Pieces} p
-            WHERE p.file > @after AND (
-                NOT EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = p.file)
-                OR EXISTS (
-                    SELECT 1 FROM {tables.Objects} o
-                    WHERE o.file = p.file AND o.state = {ObjectState.Current} AND {tables.IsOlder("o.at", s_formerKeptFor)}))
-            """;
-        await foreach (var file in tables.EachAsync(pieces, row => row.GetString(0)).ConfigureAwait(false))
-            await stores.Database.DeleteAsync(file, stop).ConfigureAwait(false);
+        var failures = new SweepFailures(stores);
+        var pieces = tables.EachAsync(
+            $"""
+            SELECT DISTINCT o.file, {Successor} FROM {tables.Pieces} o
+            WHERE o.file > @after AND ({IsOfNoFile} OR EXISTS (
+                SELECT 1 FROM {tables.Objects} c
+                WHERE c.file = o.file AND c.state = {ObjectState.Current} AND {tables.IsOlder("c.at", s_formerKeptFor)}))
+            """,
+            row => (File: row.GetString(0), Successor: row.GetString(1)));
+        await foreach (var (file, successor) in pieces.ConfigureAwait(false))
+        {
+            if (await failures.WorksAsync(successor).ConfigureAwait(false))
+                await stores.Database.DeleteAsync(file, stop).ConfigureAwait(false);
+        }
+
         var hashes = tables.EachAsync($"SELECT file FROM {tables.Hashes} o WHERE file > @after AND {IsOfNoFile}", row => row.GetString(0));
         await foreach (var files in hashes.Chunk(FileTables.PageSize).ConfigureAwait(false))
             await DeleteHashesAsync(files).ConfigureAwait(false);
@@ -46,63 +61,71 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
                 OR (o.state = {ObjectState.Replaced} AND {tables.IsOlder("o.at", s_formerKeptFor)})
                 OR (o.state = {ObjectState.Pending} AND {tables.IsOlder("o.at", s_abandonedAfter)}))
             """;
-        await DeleteObjectsAsync(isDue, [], stop).ConfigureAwait(false);
+        await DeleteObjectsAsync(isDue, [], failures, stop).ConfigureAwait(false);
     }
 
     /// <summary>Deletes the objects of a user's files, while their rows still say whose they are.</summary>
     /// <inheritdoc cref="SweepAsync" path="/exception" />
     public Task SweepUserAsync(string user, CancellationToken stop) =>
-        DeleteObjectsAsync($"o.file IN (SELECT id FROM {tables.Files} WHERE user_name = @user)", [("user", user)], stop);
+        DeleteObjectsAsync($"o.file IN (SELECT id FROM {tables.Files} WHERE user_name = @user)", [("user", user)], new(stores), stop);
 
-    /// <summary>Gives up a store that is gone for good. Its files stay lost, and deletions no longer wait for it.</summary>
-    public Task ForgetStoreAsync(string store) => tables.WriteAsync(
-        [.. ((string[])[tables.Objects, tables.Markers]).Select(
-            table => new StoreStatement($"DELETE FROM {table} WHERE store = @store", ("store", store)))]);
+    /// <summary>
+    /// Gives up a store that is gone for good, so that deletions no longer wait for it. Its files are lost, but for those whose copy
+    /// from before a move is still there.
+    /// </summary>
+    public async Task ForgetStoreAsync(string store)
+    {
+        var (isOwn, values) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var revive = $"""
+            UPDATE {tables.Objects} SET state = {ObjectState.Current} WHERE id IN (
+                SELECT (
+                    SELECT o.id FROM {tables.Objects} o
+                    WHERE o.file = c.file AND o.state = {ObjectState.Replaced} AND o.store <> @store AND {isOwn}
+                    ORDER BY o.at DESC LIMIT 1)
+                FROM {tables.Objects} c WHERE c.store = @store AND c.state = {ObjectState.Current})
+            """;
+        await tables.WriteAsync(
+        [
+            new(revive, [.. values, ("store", store)]),
+            new($"DELETE FROM {tables.Objects} WHERE store = @store", ("store", store)),
+            new($"DELETE FROM {tables.Markers} WHERE store = @store", ("store", store)),
+        ]).ConfigureAwait(false);
+    }
 
     /// <summary>The rows of another cluster's objects stay, so that they are deleted if this one adopts them.</summary>
-    private async Task DeleteObjectsAsync(string where, (string, object)[] values, CancellationToken stop)
+    private async Task DeleteObjectsAsync(string where, (string, object)[] values, SweepFailures failures, CancellationToken stop)
     {
-        var any = $"SELECT 1 FROM {tables.Objects} o WHERE {where} LIMIT 1";
-        if (await tables.ReadAsync(any, _ => true, values).ConfigureAwait(false) is []) return;
-        var (isOwn, ofOwner) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
-        var due = tables.EachAsync(
-            $"""
-            SELECT o.id, o.store, o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", s_abandonedAfter)}
-            FROM {tables.Objects} o
-            WHERE o.id > @after AND {where} AND {isOwn}
-            """,
-            row => (Id: row.GetString(0), Store: row.GetString(1), MayStillBeWritten: row.GetBoolean(2)),
-            [.. values, .. ofOwner]);
-        Dictionary<string, HostException> failedStores = [];
-        var failedObjects = new FileTally();
-        await foreach (var found in due.ConfigureAwait(false))
+        await foreach (var found in OwnObjectsAsync(where, values).ConfigureAwait(false))
         {
-            if (failedStores.ContainsKey(found.Store)) continue;
+            if (failures.Has(found.Store) || !await failures.WorksAsync(found.Successor).ConfigureAwait(false)) continue;
             try
             {
                 await stores.Named(found.Store).DeleteAsync(found.Id, stop).ConfigureAwait(false);
                 if (!found.MayStillBeWritten) await ForgetAsync(found.Id).ConfigureAwait(false);
             }
-            catch (HostException cause) when (cause.InnerException is null) // A failure of the database ends the sweep.
+            catch (HostException cause) when (SweepFailures.IsOfStore(cause))
             {
-                if (cause.IsOfOneObject) failedObjects.Skip(cause.Message);
-                else failedStores[found.Store] = cause;
+                failures.Add(found.Store, cause);
             }
         }
 
-        if (failedStores.Count > 0)
-        {
-            var (store, failure) = failedStores.First();
-            var advice = FileStores.ForgetAdvice(store);
-            var hasAdvice = failure.Message.Contains("files forget", StringComparison.Ordinal);
-            throw new HostException(HostFailure.StoreUnavailable, hasAdvice ? failure.Message : $"{failure.Message} {advice}");
-        }
+        failures.ThrowIfAny();
+    }
 
-        if (failedObjects.Problems is not [var first, ..]) return;
-        throw new HostException(HostFailure.StoreUnavailable, $"{failedObjects.Skipped} deleted files are left. {first}")
-        {
-            IsOfOneObject = true,
-        };
+    private async IAsyncEnumerable<(string Id, string Store, bool MayStillBeWritten, string Successor)> OwnObjectsAsync(
+        string where, (string, object)[] values)
+    {
+        var any = $"SELECT 1 FROM {tables.Objects} o WHERE {where} LIMIT 1";
+        if (await tables.ReadAsync(any, _ => true, values).ConfigureAwait(false) is []) yield break;
+        var (isOwn, ofOwner) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var objects = tables.EachAsync(
+            $"""
+            SELECT o.id, o.store, o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", s_abandonedAfter)}, {Successor}
+            FROM {tables.Objects} o
+            WHERE o.id > @after AND {where} AND {isOwn}
+            """,
+            row => (row.GetString(0), row.GetString(1), row.GetBoolean(2), row.GetString(3)), [.. values, .. ofOwner]);
+        await foreach (var found in objects.ConfigureAwait(false)) yield return found;
     }
 
     private Task DeleteHashesAsync(string[] files) => tables.WriteAsync(

@@ -31,6 +31,9 @@ internal sealed class FileTally
         }
     }
 
+    /// <summary>Gets each problem that <see cref="Problems"/> has no room for.</summary>
+    public Action<string>? FurtherProblem { get; init; }
+
     public void Begin(string stage, long total = 0)
     {
         HasBegun = true;
@@ -52,6 +55,7 @@ internal sealed class FileTally
         lock (_lock)
         {
             if (++Skipped <= Finding.ToldMax) _problems.Add(problem);
+            else FurtherProblem?.Invoke(problem);
         }
     }
 

@@ -9,24 +9,15 @@ namespace ActorCluster.Files;
 internal sealed class FilesFeature(
     NodeState node, FileContents contents, FileStoreOptions options, IReadOnlyList<string> secrets) : NodeFeature
 {
-    /// <summary>On average, a damaged file is read again at this rate, to see whether it was repaired.</summary>
-    private const double ComparedBytesPerSecond = 1 << 20;
-
     private static readonly TimeSpan s_lookEvery = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_countEvery = TimeSpan.FromHours(1);
 
     private volatile string?[] _census = [];
     private volatile string? _borrowed;
     private long? _countedAt;
-    private (string File, long At) _compared = ("", 0);
 
     public override IEnumerable<string?> Warnings =>
-        [.. contents.Stores.Others.Select(store => store.Warning), LostWarning, _borrowed, .. TakesCensus() ? _census : []];
-
-    private string? LostWarning => contents.LastLost is var (_, store)
-        ? $"The file store '{store}' has lost the content of a file, or damaged it. actorcluster check --contents lists such files. "
-            + FileInventory.PutBackAdvice
-        : null;
+        [.. contents.Stores.Others.Select(store => store.Warning), contents.Lost.Warning, _borrowed, .. TakesCensus() ? _census : []];
 
     public override void Configure(NodeContext context)
     {
@@ -62,12 +53,7 @@ internal sealed class FilesFeature(
     private async Task<NextStep> WatchAsync(CancellationToken stop)
     {
         if (contents.Stores.Others.Count > 0) await WatchOthersAsync().ConfigureAwait(false);
-        if (contents.LastLost is not { } lost) return NextStep.AfterPeriod;
-
-        // The warning ends once that file is put back or deleted.
-        var file = await new FileInventory(contents).FindAsync(lost.File).ConfigureAwait(false);
-        var isLost = file is not null && await IsLostAsync(file, stop).ConfigureAwait(false);
-        if (!isLost && contents.LastLost == lost) contents.LastLost = null;
+        await contents.Lost.CheckAsync(contents, node.Clock, stop).ConfigureAwait(false);
         return NextStep.AfterPeriod;
     }
 
@@ -81,15 +67,6 @@ internal sealed class FilesFeature(
         }
 
         await Task.WhenAll(contents.Stores.Others.Select(store => store.ProbeAsync())).ConfigureAwait(false);
-    }
-
-    private async Task<bool> IsLostAsync(StoredFile file, CancellationToken stop)
-    {
-        if (await contents.CheckAsync(file, stop).ConfigureAwait(false) is not null) return true;
-        var pause = TimeSpan.FromSeconds(file.Bytes / ComparedBytesPerSecond);
-        if (_compared.File == file.Id && node.Clock.GetElapsedTime(_compared.At) < pause) return true;
-        _compared = (file.Id, node.Clock.GetTimestamp());
-        return await contents.CompareAsync(file, stop).ConfigureAwait(false) is not null;
     }
 
     /// <summary>A store that fails has a warning of its own, and is counted when it is back.</summary>

@@ -6,9 +6,8 @@ namespace ActorCluster.Files;
 /// <param name="Id">The file's.</param>
 /// <param name="Bytes">Its length.</param>
 /// <param name="Store">The store's name.</param>
-/// <param name="At">The time of its upload, in milliseconds since 1970.</param>
 /// <param name="Sha256">Of what was uploaded; empty if a node of 0.3.0 or older has stored it.</param>
-internal sealed record StoredFile(string Id, long Bytes, string Store, long At, string Sha256)
+internal sealed record StoredFile(string Id, long Bytes, string Store, string Sha256)
 {
     /// <summary>The expression for <see cref="Store"/> in <see cref="FileTables.FilesWithObjects"/>.</summary>
     public const string StoreColumn = $"coalesce(o.store, '{DatabaseFileStore.Called}')";
@@ -25,9 +24,9 @@ internal sealed record StoredFile(string Id, long Bytes, string Store, long At, 
         + (HasHash ? ": it differs from what was uploaded." : ", or else its copy in an earlier backup is: they differ.");
 
     /// <summary>What <see cref="Read"/> needs of <see cref="FileTables.FilesWithObjects"/>.</summary>
-    public static async Task<string> ColumnsAsync(FileTables tables) => $"f.id, f.bytes, {StoreColumn}, f.at, "
+    public static async Task<string> ColumnsAsync(FileTables tables) => $"f.id, f.bytes, {StoreColumn}, "
         + (await tables.HasHashesAsync().ConfigureAwait(false) ? $"(SELECT sha256 FROM {tables.Hashes} WHERE file = f.id)" : "NULL");
 
     public static StoredFile Read(DbDataReader row) =>
-        new(row.GetString(0), row.GetInt64(1), row.GetString(2), row.GetInt64(3), row.IsDBNull(4) ? "" : row.GetString(4));
+        new(row.GetString(0), row.GetInt64(1), row.GetString(2), row.IsDBNull(3) ? "" : row.GetString(3));
 }

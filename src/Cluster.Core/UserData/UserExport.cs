@@ -12,6 +12,12 @@ namespace ActorCluster.UserData;
 /// <summary>Writes one user's data as a ZIP file (docs/user-data.md). It is JSON, so no spreadsheet takes a text for a formula.</summary>
 internal sealed class UserExport(string user, RoomJournal journal)
 {
+    /// <summary>
+    /// A smaller file is compared before its entry is begun, since that cannot be taken back. For a larger one, the export would be
+    /// silent for so long that a proxy ends it.
+    /// </summary>
+    private const long ComparedFirstBytesMax = 16 << 20;
+
     private static readonly JsonWriterOptions s_readable = new() { Indented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
@@ -42,29 +48,39 @@ internal sealed class UserExport(string user, RoomJournal journal)
         await write(json).ConfigureAwait(false);
     }
 
-    /// <summary>Null for a file that is sound. It is read twice, because an entry that is begun cannot be taken back.</summary>
+    /// <summary>Null for a file that can be read.</summary>
     /// <exception cref="HostException">The database or a whole store has failed.</exception>
     private async Task<string?> EndingOfAsync(RoomFile file, CancellationToken cancel)
     {
         var contents = journal.Files.Contents;
         if (await new FileInventory(contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored) return ExportJson.Lost;
-        if (await contents.CompareAsync(stored, cancel).ConfigureAwait(false) is not { } problem) return null;
+        var check = file.Bytes <= ComparedFirstBytesMax ? contents.CompareAsync(stored, cancel) : contents.CheckAsync(stored, cancel);
+        if (await check.ConfigureAwait(false) is not { } problem) return null;
         return problem == stored.Lost || problem == stored.Damaged ? ExportJson.Lost : ExportJson.Unreadable;
     }
 
     private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
         var ending = await EndingOfAsync(file, cancel).ConfigureAwait(false);
-        await using var content = ending is null ? await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false) : null;
-        var path = ExportJson.PathOf(file, content is null ? _missing[file.Id] = ending ?? ExportJson.Lost : "");
-        await using var entry = zip.CreateEntry(path, CompressionLevel.NoCompression).Open();
+        if (ending is null && await TryCopyAsync(zip, file, cancel).ConfigureAwait(false)) return;
+        _missing[file.Id] = ending ?? ExportJson.Lost;
+        await zip.CreateEntry(ExportJson.PathOf(file, _missing[file.Id])).Open().DisposeAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>False if it is gone, or has turned out to be damaged. Its entry then lacks its end.</summary>
+    private async Task<bool> TryCopyAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
+    {
+        await using var content = await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false);
+        if (content is null) return false;
+        await using var entry = zip.CreateEntry(ExportJson.PathOf(file), CompressionLevel.NoCompression).Open();
         try
         {
-            await (content ?? Stream.Null).CopyToAsync(entry, cancel).ConfigureAwait(false);
+            await content.CopyToAsync(entry, cancel).ConfigureAwait(false);
+            return true;
         }
         catch (DownloadException cause)
         {
-            throw new HostException(HostFailure.StoreUnavailable, cause.Message);
+            return cause.IsDamage ? false : throw new HostException(HostFailure.StoreUnavailable, cause.Message);
         }
     }
 

@@ -102,7 +102,8 @@ internal static class StorePreparation
                 $"{place}: {text}. Let the user of Cluster:Store:Postgres make and write tables there: "
                     + $"CREATE SCHEMA IF NOT EXISTS {store.Schema}; GRANT CREATE, USAGE ON SCHEMA {store.Schema} TO ... "
                     + "If another role has made or restored the tables, also: "
-                    + $"GRANT ALL ON ALL TABLES IN SCHEMA {store.Schema} TO ...; GRANT ALL ON ALL SEQUENCES IN SCHEMA {store.Schema} TO ...",
+                    + $"GRANT ALL ON ALL TABLES IN SCHEMA {store.Schema} TO ...; "
+                    + $"GRANT ALL ON ALL SEQUENCES IN SCHEMA {store.Schema} TO ...",
             _ => null,
         };
     }

@@ -4,7 +4,7 @@ namespace ActorCluster.Tests.Backups;
 
 public sealed class BackupPruningTests
 {
-    /// <param name="backups">The newest first. A digit is a number of only copies, a capital a sound copy, a small letter a damaged one.</param>
+    /// <param name="backups">The newest first. A digit counts only copies; a capital is a sound copy, a small letter not.</param>
     /// <param name="count">So many stay in any case.</param>
     /// <param name="needs">Of the others.</param>
     [Theory]

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
 using ActorCluster.Files;
+using ActorCluster.Rooms;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Users;
 using Xunit.Abstractions;
@@ -82,6 +83,43 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         await TestCluster.UntilAsync(
             "the warning is gone", () => site.Node.Status.Findings,
             findings => !findings.Any(finding => finding.Text.Contains("check --contents", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task The_warning_stays_while_any_of_the_damaged_files_is_left()
+    {
+        var site = await NewSite("database").StartAsync();
+        var (first, last) = (await site.SendAsync(5), await site.SendAsync(6));
+        await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(length(data))");
+        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", first.Id));
+        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", last.Id));
+        var contents = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents;
+
+        await site.Rooms.DeleteAsync("lobby", "ann", last.Seq);
+        await contents.Lost.CheckAsync(contents, TimeProvider.System, default);
+        Assert.NotNull(contents.Lost.Warning);
+
+        await site.Rooms.DeleteAsync("lobby", "ann", first.Seq);
+        await contents.Lost.CheckAsync(contents, TimeProvider.System, default);
+        Assert.Null(contents.Lost.Warning);
+    }
+
+    [Fact]
+    public async Task An_export_reads_a_large_file_once_and_marks_it_if_it_turns_out_damaged()
+    {
+        const int Bytes = 17_000_000;
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(Bytes);
+        await File.WriteAllBytesAsync(Object, new byte[Bytes]);
+        using var export = new MemoryStream();
+
+        await site.Node.Get<IUserData>().ExportAsync("ann", export);
+
+        var zip = new ZipArchive(export);
+        var files = zip.Entries.Where(entry => entry.FullName.StartsWith("files/", StringComparison.Ordinal)).ToList();
+        Assert.Equal([".pdf", ".lost"], files.Select(entry => Path.GetExtension(entry.Name)));
+        Assert.InRange(files[0].Length, 1, Bytes - 1);
+        Assert.Equal(files[1].FullName, (string?)JsonNode.Parse(zip.GetEntry("messages.json")!.Open())!.AsArray()[^1]!["files"]![0]);
     }
 
     [Fact]
@@ -243,7 +281,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         else await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "is damaged");
-        await site.ExpectToolAsync(["files", "put-back", site.Backups, "--replace-changed"], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups, "--replace-changed", "all"], 0, "put back: 1 files");
 
         await site.ExpectAsync(file.Id, 5);
     }
@@ -258,7 +296,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         await site.RunAsync("files", "move", "--to", "database");
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "in the store 'database' is damaged");
-        await site.RunAsync("files", "put-back", site.Backups, "--replace-changed");
+        await site.RunAsync("files", "put-back", site.Backups, "--replace-changed", file.Id);
 
         await site.ExpectAsync(file.Id, 5);
     }
@@ -272,7 +310,8 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         await site.BackUpAsync();
         await File.WriteAllBytesAsync(Object, FileSite.Content(5));
 
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, file.Id, "--replace-changed");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, $"--replace-changed {file.Id}");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups, "--replace-changed", new string('0', 32)], 1, "put back: 0");
 
         await site.ExpectAsync(file.Id, 5);
     }
@@ -285,7 +324,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         var sound = await DisagreeAsync(site);
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "2"], 1, $"kept: {sound}");
-        await site.RunAsync("files", "put-back", site.Backups, "--replace-changed");
+        await site.RunAsync("files", "put-back", site.Backups, "--replace-changed", file.Id);
         await site.ExpectAsync(file.Id, 5);
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "3"], 0, $"kept: {sound}");
         await site.RunAsync("backup", site.Backups, "--keep", "3");

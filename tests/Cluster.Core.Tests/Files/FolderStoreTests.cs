@@ -400,7 +400,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     }
 
     [Fact]
-    public async Task A_file_that_a_restore_has_left_in_a_store_that_is_gone_is_put_back_by_the_tools_advice()
+    public async Task A_file_that_a_restore_into_another_kind_of_store_has_skipped_is_put_back()
     {
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(5);
@@ -410,8 +410,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         var restored = NewSite(store: "database", change: options => options.Folder = "");
         await restored.ExpectToolAsync(["restore", backup], 1, file.Id);
 
-        await restored.ExpectToolAsync(["files", "put-back", site.Backups], 1, "files forget folder");
-        await restored.ExpectToolAsync(["files", "forget", "folder", "--yes", "--json"], 0, "\"files\":1,", "\"lost\":1");
+        await restored.ExpectToolAsync(["files", "--json"], 0, "\"files\":1,", "\"lost\":1");
         await restored.ExpectToolAsync(["check"], 1, $"Neither the database nor another store has the content of the file {file.Id}");
         await restored.RunAsync("files", "put-back", site.Backups);
 
@@ -529,6 +528,110 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         Directory.Move(Share, $"{Share} away");
         await Assert.ThrowsAsync<ChatRoomException>(() => data.ExportAsync("ann", export));
         Assert.Equal(0, export.Length);
+    }
+
+    [Fact]
+    public async Task The_former_copies_stay_while_the_new_store_fails()
+    {
+        var site = await NewSite(store: "database").StartAsync();
+        await site.MarkedAsync();
+        var file = await site.SendAsync(5);
+        await site.RunAsync("files", "move", "--to", "folder");
+        Directory.Move(Share, $"{Share} away");
+
+        await Assert.ThrowsAsync<HostException>(site.TidyLaterAsync);
+
+        await site.RunAsync("files", "forget", "folder", "--yes");
+        await site.ExpectAsync(file.Id, 5);
+    }
+
+    [Fact]
+    public async Task A_file_returns_to_its_former_object_when_its_new_store_is_forgotten()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        await site.AskAsync($"""
+            UPDATE ac_file_object SET state = 'replaced';
+            INSERT INTO ac_file_object SELECT '{new string('0', 32)}', file, 's3', 'current', owner, at FROM ac_file_object
+            """);
+
+        await Assert.ThrowsAsync<HostException>(site.TidyLaterAsync);
+
+        await site.RunAsync("files", "forget", "s3", "--yes");
+        await site.TidyLaterAsync();
+        await site.ExpectAsync(file.Id, 5);
+    }
+
+    [Fact]
+    public async Task A_secret_that_no_node_has_is_rejected_before_it_owns_a_file()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        using var tool = new FileContents(site.Address);
+        using var ofNodes = new FileContents(site.Address);
+        tool.Owners.Secrets = ["a secret that was rotated since"];
+        ofNodes.Owners.Secrets = [site.Secret];
+
+        Assert.Equal((true, false), (await tool.Owners.IsSecretUnknownAsync(), await ofNodes.Owners.IsSecretUnknownAsync()));
+    }
+
+    [Fact]
+    public async Task Every_lost_file_is_named_however_many_there_are()
+    {
+        var site = await NewSite().StartAsync();
+        await site.BackUpAsync();
+        List<string> ids = [];
+        for (var bytes = 1; bytes <= 25; bytes++) ids.Add((await site.SendAsync(bytes)).Id);
+        foreach (var path in await ObjectsAsync()) File.Delete(path);
+
+        await site.ExpectToolAsync(["check"], 1, [.. ids]);
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, [.. ids]);
+    }
+
+    [Fact]
+    public async Task A_backup_of_0_3_0_that_lacks_a_file_does_not_displace_the_one_that_has_it()
+    {
+        var site = await NewSite().StartAsync();
+        var lost = await site.SendAsync(5);
+        var path = (await ObjectsAsync()).Single();
+        await site.AskAsync("INSERT INTO ac_file_part VALUES('another', 0, zeroblob(1))");
+        var whole = await site.BackUpAsync();
+        File.Delete(path);
+        await site.ExpectToolAsync(["backup", site.Backups], 1);
+        foreach (var backup in Directory.GetDirectories(site.Backups)) File.Delete(Path.Combine(backup, "in-database.txt"));
+
+        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "2"], 1, $"kept: {whole}");
+
+        await site.RunAsync("files", "put-back", site.Backups);
+        await site.ExpectAsync(lost.Id, 5);
+    }
+
+    [Fact]
+    public async Task A_backup_that_has_run_for_days_is_no_remnant()
+    {
+        var site = await NewSite().StartAsync();
+        using var running = new BackupShelf(site.Backups).Begin(DateTimeOffset.UtcNow.AddDays(-3));
+
+        await site.RunAsync("backup", site.Backups);
+
+        Assert.True(Directory.Exists(running.Folder));
+    }
+
+    [Theory]
+    [InlineData("manifest.json")]
+    [InlineData("files.sha256")]
+    [InlineData("in-database.txt")]
+    public async Task An_old_backup_with_a_part_that_cannot_be_read_is_named_and_stops_no_new_one(string part)
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        await site.AskAsync("DELETE FROM ac_file_hash");
+        var old = await site.BackUpAsync();
+        await using var locked = File.Open(Path.Combine(old, part), FileMode.Open, FileAccess.Read, FileShare.None);
+
+        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 0, "neither used nor pruned", part);
+
+        Assert.Equal(2, Directory.GetDirectories(site.Backups).Length);
     }
 
     protected override void Elsewhere(FileStoreOptions options) => options.Folder = _root.CreateSubdirectory("elsewhere").FullName;
