@@ -12,6 +12,10 @@ namespace ActorCluster.Cli.Verbs;
 /// <summary>Makes, verifies and restores backups.</summary>
 internal static class BackupVerbs
 {
+    private const string Stale =
+        "This server is a standby that has replayed no commit lately, so its data may be older, and no backup was pruned. "
+        + "If nodes run, repair its replication.";
+
     private static readonly Argument<string> Shelf = new("FOLDER") { Description = "Gets a folder for each backup, called by its time." };
     private static readonly Argument<string> One = new("BACKUP") { Description = "The folder of one backup." };
     private static readonly Option<int?> Keep = new("--keep") { Description = "Afterwards delete all but so many backups of this store." };
@@ -50,7 +54,7 @@ internal static class BackupVerbs
             {
                 made = await Backup.MakeAsync(store, shelf, DateTimeOffset.UtcNow, cancel, files, tally).ConfigureAwait(false);
                 tally.Begin($"deleting the backups before {made.Folder}, which is made");
-                if (given.GetValue(Keep) is { } count)
+                if (given.GetValue(Keep) is { } count && !made.IsStale)
                     spared = await BackupPruning.KeepAsync(shelf, count, made, store).ConfigureAwait(false);
             }).ConfigureAwait(false);
 
@@ -58,20 +62,20 @@ internal static class BackupVerbs
         await new BackupFolder(store, given.GetRequiredValue(Shelf)).NoteAsync(made!)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var notAudited = await AuditAsync(given, $"backup to {made!.Folder}").ConfigureAwait(false);
-        return Told(given, "made", made, new Outcome(tally)
+        var code = Told(given, "made", made, new Outcome(tally)
         {
             NotAudited = notAudited,
             Notes =
             [
                 .. spared.Select(old => $"kept: {old.Backup.Folder}, because no newer backup has {old.Files:N0} of its files"),
+                .. made.IsStale ? (string[])[Stale] : [],
                 .. shelf.Warnings,
                 .. shelf.DatedAfter(made.Manifest.MadeAt),
-                .. given.GetValue(Keep) is not null && shelf.OfOtherOrigins(made) is > 0 and var others
-                    ? (string[])[$"not pruned: {others:N0} backups of a copy of this database, or from before it was restored or moved"]
-                    : [],
+                .. ((string?[])[given.GetValue(Keep) is null ? null : shelf.OfOtherOrigins(made), made.OtherSchemas]).OfType<string>(),
             ],
             IfIncomplete = $"The backup lacks these files. {FileInventory.PutBackAdvice}",
         });
+        return made.IsStale ? 1 : code;
     }
 
     private static async Task<int> VerifyAsync(ParseResult given)

@@ -6,6 +6,12 @@ namespace ActorCluster.Backups;
 /// <summary>A folder with a copy of the store as it was at one moment, and its <see cref="Backups.Manifest"/>.</summary>
 internal sealed record Backup(string Folder, Manifest Manifest)
 {
+    /// <summary>Of one that has just been made: see <see cref="PostgresScope.OtherSchemasAsync"/>.</summary>
+    public string? OtherSchemas { get; init; }
+
+    /// <summary>Of one that has just been made: see <see cref="PostgresScope.IsStaleAsync"/>.</summary>
+    public bool IsStale { get; init; }
+
     public bool IsPostgres => Manifest.Schema.Length > 0;
 
     public string Copy => Manifest.CopyIn(Folder, Manifest.Schema);
@@ -45,6 +51,8 @@ internal sealed record Backup(string Folder, Manifest Manifest)
             if (files is not null) await copies.CopyAsync(files, tally, cancel).ConfigureAwait(false);
             tally.Begin("copying the database");
             var sound = inside is null ? [] : await DatabaseFileList.FindAsync(inside, copies.Known, broken, cancel).ConfigureAwait(false);
+            var isStale = await PostgresScope.IsStaleAsync(source).ConfigureAwait(false);
+            var otherSchemas = await PostgresScope.OtherSchemasAsync(source).ConfigureAwait(false);
             var rows = await method.CopyAsync(source, copy, cancel).ConfigureAwait(false);
             var listHash = inside is null ? null : await DatabaseFileList.WriteAsync(begun, inside, sound, cancel).ConfigureAwait(false);
             if (files is not null) await copies.CopyAsync(files, tally, cancel).ConfigureAwait(false);
@@ -56,7 +64,7 @@ internal sealed record Backup(string Folder, Manifest Manifest)
             tally.Begin("verifying the backup");
             await backup.VerifyAsync(cancel).ConfigureAwait(false);
             backup.Manifest.Write(begun);
-            return backup with { Folder = unfinished.Finish() };
+            return backup with { Folder = unfinished.Finish(), IsStale = isStale, OtherSchemas = otherSchemas };
         }
         catch
         {

@@ -68,6 +68,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
             var tally = new FileTally();
             last = _unsettled = await Backup.MakeAsync(store, _shelf, now, stop, Files, tally).ConfigureAwait(false);
             Made(log, last.Folder);
+            foreach (var note in ((string?[])[last.OtherSchemas, _shelf.OfOtherOrigins(last)]).OfType<string>()) Noted(log, note);
             foreach (var problem in tally.Problems) Lacks(log, problem);
         }
 
@@ -100,6 +101,9 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
 
     [LoggerMessage(1603, LogLevel.Information, "The backup {Folder} is kept, because no newer one has {Files} of its files.")]
     private static partial void Spared(ILogger log, string folder, long files);
+
+    [LoggerMessage(1604, LogLevel.Information, "Of the backups: {Note}")]
+    private static partial void Noted(ILogger log, string note);
 
     [LoggerMessage(1601, LogLevel.Information, "A backup is made: {Folder}")]
     private static partial void Made(ILogger log, string folder);

@@ -14,7 +14,6 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
 
     private readonly string _path = Path.GetFullPath(folder);
 
-    /// <summary>Nodes on other machines may have a folder of their own under the same path.</summary>
     private string Key => $"{Environment.MachineName}:{_path}";
 
     public static IEnumerable<string> Statements(StoreAddress store) =>
@@ -25,12 +24,16 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
         row => new LastBackup(DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)), row.GetString(1)),
         $"SELECT made_at, folder FROM {store.Table(Table)} ORDER BY made_at DESC LIMIT 1").ConfigureAwait(false)).FirstOrDefault();
 
-    /// <summary>For a folder without backups: a warning if some were made in it; else null.</summary>
-    public async Task<string?> VanishedAsync(StoreSession db) =>
-        await db.AskAsync($"SELECT made_at FROM {store.Table(Table)} WHERE folder = @folder", ("folder", Key)).ConfigureAwait(false) is long at
-            ? $"The backups in Cluster:Backup:Folder have vanished; the last was made at {DateTimeOffset.FromUnixTimeMilliseconds(at):u}. " +
-              "If the folder is a share, mount it again, then restart this node."
-            : null;
+    /// <summary>For a folder without backups: a warning if some were made under its path, on any machine; else null.</summary>
+    public async Task<string?> VanishedAsync(StoreSession db) => (await db.ReadAsync(
+        row => "The backups in Cluster:Backup:Folder have vanished; the last was made at "
+            + $"{DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)):u} on {row.GetString(1).Split(':')[0]}. "
+            + "If the folder is a share, mount it again, then restart this node.",
+        $"""
+        SELECT made_at, folder FROM {store.Table(Table)}
+        WHERE substr(folder, length(folder) - length(@path) + 1) = @path ORDER BY made_at DESC LIMIT 1
+        """,
+        ("path", $":{_path}")).ConfigureAwait(false)).FirstOrDefault();
 
     public async Task NoteAsync(Backup made)
     {

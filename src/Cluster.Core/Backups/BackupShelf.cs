@@ -30,9 +30,12 @@ internal sealed class BackupShelf(string folder)
     /// <summary>Whether it holds no backup of any database.</summary>
     public bool IsEmpty => !Folders("").Any();
 
-    /// <summary>How many backups of this one's database have another origin, and so are never pruned.</summary>
-    public int OfOtherOrigins(Backup made) =>
-        All.Count(backup => backup.Manifest.Store == made.Manifest.Store) - Of(made.Manifest.Store, made.Manifest.Origin).Count();
+    /// <summary>A note on the backups of this one's database that have another origin, and so are never pruned; null for none.</summary>
+    public string? OfOtherOrigins(Backup made) =>
+        All.Count(backup => backup.Manifest.Store == made.Manifest.Store) - Of(made.Manifest.Store, made.Manifest.Origin).Count()
+            is > 0 and var others
+            ? $"not pruned: {others:N0} backups of a copy of this database, or from before it was restored, moved or upgraded"
+            : null;
 
     /// <summary>Names each backup that <see cref="BackupPruning.IsAhead"/>.</summary>
     public IEnumerable<string> DatedAfter(DateTimeOffset now) => Folders("").Where(found => BackupPruning.IsAhead(found.At, now))

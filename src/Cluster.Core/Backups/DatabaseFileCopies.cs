@@ -13,7 +13,7 @@ internal sealed class DatabaseFileCopies(Backup backup)
     private const long StagedBytesMax = 1L << 30;
 
     /// <summary>Those of these files that it has; none if the copy has changed.</summary>
-    /// <remarks>A listed copy that differs from what is <paramref name="known"/> does not count.</remarks>
+    /// <remarks>A copy that differs from what is <paramref name="known"/> does not count.</remarks>
     /// <exception cref="BackupException">The copy cannot be read.</exception>
     public async Task<List<StoredFile>> AmongAsync(IEnumerable<StoredFile> files, FileHashes known, CancellationToken cancel)
     {
@@ -23,13 +23,10 @@ internal sealed class DatabaseFileCopies(Backup backup)
             [.. files.Where(file => listed is null || (listed.TryGetValue(file.Id, out var hash) && known.Accepts(file, hash)))];
         if (inside.Count == 0 || !await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false))
             return [];
-        return listed is null ? await SearchAsync(inside, cancel).ConfigureAwait(false) : inside;
+        return listed is null ? await SearchAsync(inside, known, cancel).ConfigureAwait(false) : inside;
     }
 
-    /// <summary>
-    /// Each of these files of which it has all pieces, with the right hash if the file has one. The stream is at that file's start,
-    /// and valid until the next one.
-    /// </summary>
+    /// <summary>Each of these files of which it has all pieces. The stream is at that file's start, and valid until the next one.</summary>
     /// <exception cref="BackupException">The copy cannot be read.</exception>
     public async IAsyncEnumerable<(StoredFile File, Stream Content)> ReadAsync(
         IEnumerable<StoredFile> files, [EnumeratorCancellation] CancellationToken cancel)
@@ -42,22 +39,35 @@ internal sealed class DatabaseFileCopies(Backup backup)
                 .ConfigureAwait(false);
             foreach (var staged in batch.Values.Where(staged => staged.IsWhole))
             {
-                if (!await staged.IsSoundAsync(stage, cancel).ConfigureAwait(false)) continue;
                 stage.Position = staged.Start;
                 yield return (staged.File, stage);
             }
         }
     }
 
-    /// <summary>For a backup of 0.3.0, which has no list. Only the files that it turns out to have are staged.</summary>
-    private async Task<List<StoredFile>> SearchAsync(List<StoredFile> files, CancellationToken cancel)
+    /// <summary>For a backup of 0.3.0, which has no list. It stages only the files whose hash is known.</summary>
+    private async Task<List<StoredFile>> SearchAsync(List<StoredFile> files, FileHashes known, CancellationToken cancel)
     {
-        HashSet<string> present = [];
+        var bytes = files.ToDictionary(file => file.Id, _ => 0L);
         await BackupMethod.For(backup.IsPostgres)
-            .ReadPiecesAsync(backup, files.Select(file => file.Id).ToHashSet(), piece => present.Add(piece.File), cancel)
-            .ConfigureAwait(false);
-        return await ReadAsync(files.Where(file => present.Contains(file.Id)), cancel).Select(copy => copy.File).ToListAsync(cancel)
-            .ConfigureAwait(false);
+            .ReadPiecesAsync(backup, bytes.Keys.ToHashSet(), piece => bytes[piece.File] += piece.Data.Length, cancel).ConfigureAwait(false);
+        var whole = files.Where(file => bytes[file.Id] == file.Bytes).ToLookup(file => known.Of(file) is not null);
+        List<StoredFile> sound = [.. whole[false]];
+        await foreach (var (file, content) in ReadAsync(whole[true], cancel).ConfigureAwait(false))
+        {
+            if (known.Accepts(file, await HashOfAsync(content, file.Bytes, cancel).ConfigureAwait(false))) sound.Add(file);
+        }
+
+        return sound;
+    }
+
+    private static async Task<string> HashOfAsync(Stream content, long length, CancellationToken cancel)
+    {
+        await using var hashed = new HashingStream(content);
+        var piece = new byte[Math.Min(length, ForwardStream.PieceBytes)];
+        for (var left = length; left > 0; left -= piece.Length)
+            await hashed.ReadExactlyAsync(piece.AsMemory(0, (int)Math.Min(left, piece.Length)), cancel).ConfigureAwait(false);
+        return hashed.Sha256;
     }
 
     private static IEnumerable<Dictionary<string, StagedFile>> Batches(IEnumerable<StoredFile> files)
@@ -99,17 +109,6 @@ internal sealed class DatabaseFileCopies(Backup backup)
         public long Start => start;
 
         public bool IsWhole => _written == file.Bytes;
-
-        public async Task<bool> IsSoundAsync(FileStream stage, CancellationToken cancel)
-        {
-            if (!file.HasHash) return true;
-            stage.Position = start;
-            await using var hashed = new HashingStream(stage);
-            var piece = new byte[Math.Min(file.Bytes, ForwardStream.PieceBytes)];
-            for (var left = file.Bytes; left > 0; left -= piece.Length)
-                await hashed.ReadExactlyAsync(piece.AsMemory(0, (int)Math.Min(left, piece.Length)), cancel).ConfigureAwait(false);
-            return hashed.Sha256 == file.Sha256;
-        }
 
         /// <summary>A piece of another length than its place is left out, so that it cannot reach into the next file.</summary>
         public void Write(FilePiece piece, FileStream stage)

@@ -81,7 +81,9 @@ internal sealed class PostgresBackupMethod : BackupMethod
 
         await target.Db.RunAsync("BEGIN").ConfigureAwait(false);
         var leftOut = backup.IsPostgres ? [] : await SqliteToPostgres.CopyAsync(backup.Copy, target, schema).ConfigureAwait(false);
-        await target.ExpectAsync(backup.Manifest.Rows.Where(table => !leftOut.Contains(table.Key))).ConfigureAwait(false);
+
+        // An application's table may be an extension's, which is not dumped, or was truncated before it was counted.
+        await target.ExpectAsync(backup.Manifest.Rows.Where(table => SqliteToPostgres.IsOurs(table.Key))).ConfigureAwait(false);
         await Restore.EndIncarnationsAsync(target).ConfigureAwait(false);
         await RestoreMarker.WriteAsync(target, backup, hasTables: true).ConfigureAwait(false);
         await target.Db.RunAsync($"ANALYZE {store.Table(JournalSchema.Journal)}; COMMIT").ConfigureAwait(false);

@@ -11,6 +11,9 @@ internal static class SqliteToPostgres
     /// <summary>The sample server's tables, which it writes down so that both databases take them.</summary>
     private const string OfSample = "sample_";
 
+    public static bool IsOurs(string table) =>
+        table.StartsWith("ac_", StringComparison.Ordinal) || table.StartsWith(OfSample, StringComparison.Ordinal);
+
     /// <summary>Into an empty schema, inside the caller's transaction. Returns the tables that are none of ours, and were left out.</summary>
     public static async Task<IReadOnlyList<string>> CopyAsync(string file, WholeStore target, IReadOnlyList<Migration> schema)
     {

@@ -2,14 +2,14 @@ using System.Collections.Concurrent;
 
 namespace ActorCluster.Files;
 
-/// <summary>The files whose downloads on this node have found them lost or damaged, until they are repaired or deleted. Thread-safe.</summary>
+/// <summary>The files that this node has found lost or damaged, until they are repaired or deleted. Thread-safe.</summary>
 internal sealed class LostFiles
 {
     /// <summary>One is enough for the warning, and a further download adds a file again.</summary>
     private const int CountMax = 100;
 
     /// <summary>On average, a damaged file is read again at no more than this rate.</summary>
-    private const double ComparedBytesPerSecond = 10 << 20;
+    private const long ComparedBytesPerSecond = 10 << 20;
 
     private readonly ConcurrentDictionary<string, string> _stores = new();
     private volatile Comparison? _last;
@@ -32,7 +32,8 @@ internal sealed class LostFiles
             if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is { } file)
             {
                 if (await contents.CheckAsync(file, stop).ConfigureAwait(false) is not null) return;
-                if (_last?.File == id && clock.GetElapsedTime(_last.At).TotalSeconds < Math.Floor(file.Bytes / ComparedBytesPerSecond)) return;
+                var pause = TimeSpan.FromSeconds(file.Bytes / ComparedBytesPerSecond);
+                if (_last?.File == id && clock.GetElapsedTime(_last.At) < pause) return;
                 _last = new Comparison(id, clock.GetTimestamp());
                 if (await contents.CompareAsync(file, stop).ConfigureAwait(false) is not null) return;
             }

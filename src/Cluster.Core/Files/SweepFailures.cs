@@ -6,7 +6,6 @@ namespace ActorCluster.Files;
 internal sealed class SweepFailures(FileStores stores)
 {
     private readonly Dictionary<string, HostException> _stores = [];
-    private readonly HashSet<string> _probed = [""];
     private readonly FileTally _objects = new();
 
     /// <summary>False for a failure of the database, which ends the sweep.</summary>
@@ -20,12 +19,13 @@ internal sealed class SweepFailures(FileStores stores)
         else _stores[store] = cause;
     }
 
-    /// <summary>Probes a store once. True for an empty name.</summary>
+    /// <summary>Probes a store that has not failed yet. True for an empty name.</summary>
     public async Task<bool> WorksAsync(string store)
     {
+        if (store.Length == 0) return true;
         try
         {
-            if (_probed.Add(store) && stores.Named(store) is GuardedFileStore other) await other.ProbeAsync().ConfigureAwait(false);
+            if (!Has(store) && stores.Named(store) is GuardedFileStore other) await other.ProbeAsync().ConfigureAwait(false);
         }
         catch (HostException cause) when (IsOfStore(cause))
         {
@@ -47,6 +47,9 @@ internal sealed class SweepFailures(FileStores stores)
         }
 
         if (_objects.Problems is not [var first, ..]) return;
-        throw new HostException(HostFailure.StoreUnavailable, $"{_objects.Skipped} deleted files are left. {first}") { IsOfOneObject = true };
+        throw new HostException(HostFailure.StoreUnavailable, $"{_objects.Skipped} deleted files are left. {first}")
+        {
+            IsOfOneObject = true,
+        };
     }
 }

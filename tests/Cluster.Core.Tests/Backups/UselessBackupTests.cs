@@ -1,4 +1,5 @@
 using ActorCluster.Backups;
+using ActorCluster.Jobs;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
@@ -32,6 +33,67 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         Task WarnsAsync(string text) => TestCluster.UntilAsync(
             text, () => ann.Status.Findings.Select(finding => finding.Text), found =>
                 found.Any(one => one.StartsWith(text, StringComparison.Ordinal)), TimeSpan.FromSeconds(30));
+    }
+
+    [Fact]
+    public async Task Backups_that_another_machine_has_made_under_the_same_path_count_as_vanished()
+    {
+        await using var net = new TestNet(output);
+        var store = (await net.StartInOrderAsync("ann"))[0].Node.Store;
+        await using var db = await store.OpenAsync(SessionKind.Bulk);
+        await db.RunAsync("INSERT INTO ac_backup VALUES(@folder, 1)", ("folder", $"former-container:{net.Folder}"));
+
+        Assert.Contains("on former-container", await new BackupFolder(store, net.Folder).VanishedAsync(db), StringComparison.Ordinal);
+        Assert.Null(await new BackupFolder(store, $"{net.Folder}/other").VanishedAsync(db));
+    }
+
+    [Fact]
+    public void The_next_backup_is_never_due_in_the_past_when_summer_time_ends()
+    {
+        var calendar = new Calendar("0 30 * * * ?", TimeZoneInfo.FindSystemTimeZoneById("Europe/Berlin"));
+        var midnight = new DateTimeOffset(2026, 10, 24, 22, 0, 0, TimeSpan.Zero);
+
+        Assert.All(
+            Enumerable.Range(0, 36).Select(step => midnight.AddMinutes(10 * step)),
+            moment => Assert.InRange(calendar.After(moment)!.Value, moment.AddSeconds(1), moment.AddHours(2)));
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public async Task Tables_of_other_schemas_are_named_and_a_standby_that_does_not_follow_displaces_no_backup()
+    {
+        using var server = new PostgresServer();
+        await using var net = new TestNet(output);
+        var ann = net.Start("ann", server.ConnectionString);
+        await ann.ServesWithAsync();
+        await ann.StopAsync();
+        server.Execute("CREATE TABLE public.accounts()");
+        var backups = Path.Combine(net.Folder, "backups");
+        var (code, said) = await ToolTests.RunAsync("backup", backups, "--store", $"postgres:{server.ConnectionString}");
+        Assert.True(code == 0 && said.Contains("not in the backup: the tables of the schema public", StringComparison.Ordinal), said);
+        using var standby = server.Standby();
+
+        (code, said) = await ToolTests.RunAsync("backup", backups, "--keep", "1", "--store", $"postgres:{standby.ConnectionString}");
+
+        Assert.True(code == 1 && said.Contains("standby", StringComparison.Ordinal), $"{code}: {said}");
+        Assert.Equal(2, Directory.GetDirectories(backups).Length);
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public async Task The_row_count_of_an_applications_table_does_not_stop_a_restore()
+    {
+        using var server = new PostgresServer();
+        await using var net = new TestNet(output);
+        await net.Start("ann", server.ConnectionString).ServesWithAsync();
+        server.Execute("CREATE TABLE actorcluster.orders AS SELECT 1");
+        server.Execute("CREATE DATABASE second");
+        var made = await ToolTests.JsonAsync("backup", net.Folder, "--store", $"postgres:{server.ConnectionString}");
+        var backup = Backup.At((string)made["backup"]!);
+        backup.Manifest.Rows["orders"] = 0; // As after a TRUNCATE between the dump and the count, which no snapshot hides.
+        backup.Manifest.Write(backup.Folder);
+
+        await ToolTests.JsonAsync("restore", backup.Folder, "--store", $"postgres:{server.ConnectionString};Database=second");
     }
 
     [Fact]

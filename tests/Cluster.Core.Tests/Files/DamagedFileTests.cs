@@ -333,6 +333,19 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Without_a_hash_a_damaged_copy_in_a_backup_of_0_3_0_does_not_displace_the_sound_one()
+    {
+        var site = await NewSite("database").StartAsync();
+        var file = await SendWithoutHashAsync(site);
+        var sound = await site.BackUpAsync();
+        await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
+        await site.ExpectToolAsync(["backup", site.Backups], 1);
+        File.Delete(Path.Combine(Directory.GetDirectories(site.Backups).Max()!, "in-database.txt"));
+
+        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {sound}");
+    }
+
+    [Fact]
     public async Task No_backup_is_kept_for_a_disagreement_about_a_file_that_was_erased()
     {
         var site = await NewSite().StartAsync();
