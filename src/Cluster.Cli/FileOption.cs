@@ -45,6 +45,21 @@ internal static class FileOption
         return contents;
     }
 
+    /// <exception cref="RefusalException">The database has no tables for file stores.</exception>
+    public static async Task ExpectTablesAsync(StoreAddress store)
+    {
+        try
+        {
+            var tables = await StoreOption.ReadAsync(store, view => Task.FromResult(view.Tables)).ConfigureAwait(false);
+            if (!tables.Contains(FileTables.ObjectsName))
+                throw new RefusalException("no node of this version has used the database yet. Update the nodes first.");
+        }
+        catch (FormerStoreException)
+        {
+            throw new RefusalException($"no node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database.");
+        }
+    }
+
     private static string? SecretOfEnvironment() => Environment.GetEnvironmentVariable("Cluster__SecretFile") is { Length: > 0 } file
         ? SecretFiles.Read("Cluster__SecretFile", file)
         : Environment.GetEnvironmentVariable("Cluster__Secret");

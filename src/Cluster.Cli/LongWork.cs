@@ -63,7 +63,8 @@ internal sealed class LongWork(ParseResult given, FileTally tally, string nextSt
         }
         catch (Exception cause) when (IsFailure(cause) && HasBegun())
         {
-            throw new UnfinishedException($"{verb}: {StoreErrors.WithCauses(cause).TrimEnd('.')}. It stopped while {Progress}. {nextStep}");
+            var next = StoreErrors.DamageIn(cause) is null ? nextStep : "The database is damaged. Run check, and restore a backup.";
+            throw new UnfinishedException($"{verb}: {StoreErrors.WithCauses(cause).TrimEnd('.')}. It stopped while {Progress}. {next}");
         }
 
         // A second signal ends the process at once.

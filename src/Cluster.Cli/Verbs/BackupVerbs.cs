@@ -111,7 +111,7 @@ internal static class BackupVerbs
         }.RunAsync(async cancel => leftOut = await restore.RunAsync(cancel).ConfigureAwait(false)).ConfigureAwait(false);
 
         await TellOfFilesAsync(given, restore).ConfigureAwait(false);
-        if (files.Stores.Preferred is GuardedFileStore other && backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) > 0)
+        if (files.Stores.Preferred is GuardedFileStore other && restore.Files!.HasFilesInDatabase)
         {
             await given.InvocationConfiguration.Error.WriteLineAsync(
                 $"the files that were in the database stay there. Once nodes run, move them by: actorcluster files move --to {other.Name}")
@@ -184,7 +184,8 @@ internal static class BackupVerbs
             people.Line($"{what}: {backup.Folder}, with {events:N0} events up to {at:u}");
             if (backup.Manifest.Files is { } copies)
                 people.Line($"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost");
-            else if (backup.Manifest.Format >= Manifest.WithFileStores) people.Line("files outside the database: left out");
+            else if (backup.Manifest is { Format: >= Manifest.WithFileStores, HasNoneOutside: false })
+                people.Line("files outside the database: left out");
             if (backup.Manifest.BrokenFiles is > 0 and var broken)
                 people.Line($"files in the database that were lost or damaged: {broken:N0}");
             if (notAudited is not null) people.Line($"not in the audit log: {notAudited}");

@@ -25,6 +25,7 @@ internal static class CheckVerb
             var store = StoreOption.AddressOf(given);
             try
             {
+                if (given.GetValue(s_contents)) await FileOption.ExpectTablesAsync(store).ConfigureAwait(false);
                 var (found, events, hasFiles) = await StoreOption.ReadAsync(store, ExamineAsync).ConfigureAwait(false);
                 if (hasFiles) found.AddRange(await ExamineFilesAsync(store, given).ConfigureAwait(false));
                 return Report(store, found, events, Output.Of(given));

@@ -71,10 +71,27 @@ internal static class FilesVerb
             .Find(store => store.Store != DatabaseFileStore.Called && store.Store.Equals(name, StringComparison.OrdinalIgnoreCase))
             ?? throw new RefusalException($"no store outside the database is called '{name}' and has files. See: actorcluster files");
         if (!given.GetValue(s_yes))
+        {
             throw new RefusalException(
-                $"{use.Files:N0} files would be lost for good, and nothing in {use.Store} is deleted. Confirm with --yes.");
+                $"{use.Files:N0} files would be lost for good, and nothing in {use.Store} is deleted. "
+                + $"{await StateOfAsync(contents, use.Store).ConfigureAwait(false)} Confirm with --yes.");
+        }
+
         await contents.Sweeper.ForgetStoreAsync(use.Store).ConfigureAwait(false);
         return await ShowAsync(given, contents, cancel).ConfigureAwait(false);
+    }
+
+    private static async Task<string> StateOfAsync(FileContents contents, string store)
+    {
+        try
+        {
+            await ((GuardedFileStore)contents.Stores.Named(store)).ProbeAsync().ConfigureAwait(false);
+            return "That store answers, so it is not gone: move its files instead.";
+        }
+        catch (HostException cause)
+        {
+            return cause.Message;
+        }
     }
 
     private static async Task<int> MoveAsync(ParseResult given, FileContents contents, CancellationToken cancel)
@@ -200,9 +217,7 @@ internal static class FilesVerb
         {
             var store = StoreOption.AddressOf(given);
             using var connections = store.Postgres;
-            if (!await StoreOption.ReadAsync(
-                store, view => Task.FromResult(view.Tables.Contains(FileTables.ObjectsName))).ConfigureAwait(false))
-                throw new RefusalException("no node of this version has used the database yet. Update the nodes first.");
+            await FileOption.ExpectTablesAsync(store).ConfigureAwait(false);
             using var contents = FileOption.Open(given, store);
             try
             {

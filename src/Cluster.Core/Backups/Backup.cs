@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorCluster.Files;
 using ActorCluster.Storage;
 
@@ -19,7 +20,7 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     /// <inheritdoc cref="Manifest.In" />
     public static Backup At(string folder) => new(folder, Manifest.In(folder));
 
-    /// <summary>Makes one while nodes run. It gets its name once it is whole, verified and on the disk.</summary>
+    /// <summary>Makes one while nodes run. Once it is whole, verified and on the disk, it is called by the time of its snapshot.</summary>
     /// <remarks>
     /// Without <paramref name="files"/> it leaves out the files that are outside the database. Those that cannot be read are skipped,
     /// and named in <paramref name="tally"/>.
@@ -29,6 +30,7 @@ internal sealed record Backup(string Folder, Manifest Manifest)
         StoreAddress store, BackupShelf shelf, DateTimeOffset now, CancellationToken cancel, FileContents? files = null,
         FileTally? tally = null)
     {
+        var sinceNow = Stopwatch.StartNew();
         tally ??= new FileTally();
         using var source = await WholeStore.OpenAsync(store).ConfigureAwait(false);
         var tables = await source.TablesAsync().ConfigureAwait(false);
@@ -53,18 +55,22 @@ internal sealed record Backup(string Folder, Manifest Manifest)
             var sound = inside is null ? [] : await DatabaseFileList.FindAsync(inside, copies.Known, broken, cancel).ConfigureAwait(false);
             var isStale = await PostgresScope.IsStaleAsync(source).ConfigureAwait(false);
             var otherSchemas = await PostgresScope.OtherSchemasAsync(source).ConfigureAwait(false);
+            var madeAt = now + sinceNow.Elapsed; // The files may have taken hours.
             var rows = await method.CopyAsync(source, copy, cancel).ConfigureAwait(false);
             var listHash = inside is null ? null : await DatabaseFileList.WriteAsync(begun, inside, sound, cancel).ConfigureAwait(false);
             if (files is not null) await copies.CopyAsync(files, tally, cancel).ConfigureAwait(false);
             var format = rows.GetValueOrDefault(FileTables.ObjectsName) > 0 ? Manifest.WithFileStores : Manifest.First;
             var manifest = new Manifest(
-                format, id, store.Schema, now, Manifest.HashOf(copy), rows, origin, server, copies.SummaryOf(tally));
-            var backup = new Backup(begun, manifest with { BrokenFiles = broken.Skipped, DatabaseFilesSha256 = listHash });
+                format, id, store.Schema, madeAt, Manifest.HashOf(copy), rows, origin, server, copies.SummaryOf(tally));
+            var hasNoneOutside = format > Manifest.First
+                && !await new FileInventory(inside!).OutsideDatabaseAsync().AnyAsync(cancel).ConfigureAwait(false);
+            var backup = new Backup(
+                begun, manifest with { BrokenFiles = broken.Skipped, DatabaseFilesSha256 = listHash, HasNoneOutside = hasNoneOutside });
             tally.AddSkipped(broken);
             tally.Begin("verifying the backup");
             await backup.VerifyAsync(cancel).ConfigureAwait(false);
             backup.Manifest.Write(begun);
-            return backup with { Folder = unfinished.Finish(), IsStale = isStale, OtherSchemas = otherSchemas };
+            return backup with { Folder = unfinished.Finish(shelf.PathOf(madeAt)), IsStale = isStale, OtherSchemas = otherSchemas };
         }
         catch
         {

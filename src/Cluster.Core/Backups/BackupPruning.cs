@@ -12,9 +12,6 @@ internal sealed record BackupWorth(int OnlyCopies, IReadOnlySet<string> Sound, I
 /// <summary>Deletes the older backups of a database.</summary>
 internal static class BackupPruning
 {
-    /// <summary>Whether a backup was made by a clock that was far ahead. It would otherwise count as the newest for years.</summary>
-    public static bool IsAhead(DateTimeOffset madeAt, DateTimeOffset now) => madeAt - now > TimeSpan.FromDays(1);
-
     /// <summary>
     /// Beyond the first few, a backup stays while it has the only copy of a file, or shows that the copy in one that stays is damaged.
     /// </summary>
@@ -39,9 +36,8 @@ internal static class BackupPruning
     /// <returns>The spared ones, each with the number of files that it is needed for.</returns>
     public static async Task<List<(Backup Backup, long Files)>> KeepAsync(BackupShelf shelf, int count, Backup made, StoreAddress store)
     {
-        var others = shelf.Of(made.Manifest.Store, made.Manifest.Origin)
-            .Where(other => other.Manifest.MadeAt != made.Manifest.MadeAt && !IsAhead(other.Manifest.MadeAt, made.Manifest.MadeAt))
-            .ToList();
+        // One with a later time, of a run that has overtaken this one or of a wrong clock, is neither counted nor deleted.
+        var others = shelf.Of(made.Manifest.Store, made.Manifest.Origin).Where(old => old.Manifest.MadeAt < made.Manifest.MadeAt).ToList();
         if (others.Count < count) return [];
         var needs = NeedsOf(await WorthOfAsync(others, made, store).ConfigureAwait(false), count - 1);
         List<(Backup, long)> spared = [];

@@ -37,8 +37,8 @@ internal sealed class BackupShelf(string folder)
             ? $"not pruned: {others:N0} backups of a copy of this database, or from before it was restored, moved or upgraded"
             : null;
 
-    /// <summary>Names each backup that <see cref="BackupPruning.IsAhead"/>.</summary>
-    public IEnumerable<string> DatedAfter(DateTimeOffset now) => Folders("").Where(found => BackupPruning.IsAhead(found.At, now))
+    /// <summary>Names each backup that was made by a clock that was far ahead.</summary>
+    public IEnumerable<string> DatedAfter(DateTimeOffset now) => Folders("").Where(found => found.At - now > TimeSpan.FromDays(1))
         .Select(found => $"The backup {found.Path} is dated in the future, so it is neither counted nor pruned. Check the clocks.");
 
     /// <summary>First deletes what killed runs have left, since the new backup may need that space.</summary>
@@ -47,8 +47,11 @@ internal sealed class BackupShelf(string folder)
         var remnants = Folders(UnfinishedBackup.Ending)
             .Where(found => UnfinishedBackup.IsAbandoned(found.Path) ?? now - found.At > GivenUpAfter);
         _undeleted = [.. remnants.Concat(Folders(Pruned)).Select(found => TryDelete(found.Path)).OfType<string>()];
-        return new UnfinishedBackup(Path.Combine(folder, now.UtcDateTime.ToString(Time, CultureInfo.InvariantCulture)));
+        return new UnfinishedBackup(PathOf(now));
     }
+
+    public string PathOf(DateTimeOffset time) =>
+        Path.GetFullPath(Path.Combine(folder, time.UtcDateTime.ToString(Time, CultureInfo.InvariantCulture)));
 
     /// <summary>Deletes an unfinished backup. Returns why it is still there, or null: a remnant must not stop the next backup.</summary>
     public static string? TryDelete(string unfinished)

@@ -55,19 +55,12 @@ internal sealed class DatabaseFileCopies(Backup backup)
         List<StoredFile> sound = [.. whole[false]];
         await foreach (var (file, content) in ReadAsync(whole[true], cancel).ConfigureAwait(false))
         {
-            if (known.Accepts(file, await HashOfAsync(content, file.Bytes, cancel).ConfigureAwait(false))) sound.Add(file);
+            await using var hashed = new HashingStream(content);
+            await hashed.SkipAsync(file.Bytes, cancel).ConfigureAwait(false);
+            if (known.Accepts(file, hashed.Sha256)) sound.Add(file);
         }
 
         return sound;
-    }
-
-    private static async Task<string> HashOfAsync(Stream content, long length, CancellationToken cancel)
-    {
-        await using var hashed = new HashingStream(content);
-        var piece = new byte[Math.Min(length, ForwardStream.PieceBytes)];
-        for (var left = length; left > 0; left -= piece.Length)
-            await hashed.ReadExactlyAsync(piece.AsMemory(0, (int)Math.Min(left, piece.Length)), cancel).ConfigureAwait(false);
-        return hashed.Sha256;
     }
 
     private static IEnumerable<Dictionary<string, StagedFile>> Batches(IEnumerable<StoredFile> files)

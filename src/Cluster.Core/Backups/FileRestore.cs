@@ -18,6 +18,8 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// <summary>Files that are still read from the original's stores.</summary>
     public long Borrowed { get; private set; }
 
+    public bool HasFilesInDatabase { get; private set; } = backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) > 0;
+
     /// <summary>Why a store fails of which this restore needs nothing; else null.</summary>
     public string? UnneededStoreFault { get; private set; }
 
@@ -60,7 +62,9 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         }
 
         await contents.Owners.UnsealAsync().ConfigureAwait(false);
-        Borrowed = (await new FileInventory(contents).UseAsync().ConfigureAwait(false)).Sum(use => use.Borrowed);
+        var use = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
+        Borrowed = use.Sum(store => store.Borrowed);
+        HasFilesInDatabase &= use.Exists(store => store is { Store: DatabaseFileStore.Called, Files: > 0 });
     }
 
     private static ValueTask<bool> HasFilesAsync(GuardedFileStore store, CancellationToken cancel) =>
@@ -109,8 +113,8 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         {
             if (await store.HasMarkerAsync().ConfigureAwait(false)) continue;
             throw new BackupException(
-                $"The file store '{store.Name}' is not mounted, or is not the one that the backup was made from. Give that one, or "
-                + "give an empty folder or prefix without --adopt.");
+                $"The file store '{store.Name}' is not mounted, or is not the one that the backup was made from. Give that one, "
+                + (backup.Manifest.Files is null ? "since the backup has no files." : "or give an empty folder or prefix without --adopt."));
         }
     }
 

@@ -9,7 +9,7 @@ namespace ActorCluster.Backups;
 /// <param name="Format">Grows with each change that an older release could not read.</param>
 /// <param name="Store">Id of the store, which it keeps for life.</param>
 /// <param name="Schema">Of PostgreSQL; empty: the copy is an SQLite file.</param>
-/// <param name="MadeAt">When the copy was begun.</param>
+/// <param name="MadeAt">When its snapshot of the database was taken. In backups of 0.3.0 and older, when the run began.</param>
 /// <param name="Sha256">Of the copy.</param>
 /// <param name="Rows">Of each table.</param>
 /// <param name="Origin">Its <see cref="BackupOrigin"/>; empty in backups of 54aa57a.</param>
@@ -37,6 +37,10 @@ internal sealed record Manifest(
     /// <summary>The SHA-256 of its <see cref="DatabaseFileList"/>; null in backups of 0.3.0 and older.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DatabaseFilesSha256 { get; init; }
+
+    /// <summary>The database names objects, but only former copies, so a missing <see cref="Files"/> leaves nothing out.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasNoneOutside { get; init; }
 
     /// <summary>How many files were lost, damaged or unreadable when it was made.</summary>
     [JsonIgnore]

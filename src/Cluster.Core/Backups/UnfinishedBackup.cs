@@ -13,11 +13,11 @@ internal sealed class UnfinishedBackup : IDisposable
     private readonly FileStream _lock;
 
     /// <summary>Makes a folder that only its owner reads: it will hold all messages.</summary>
-    /// <param name="finished">Its path once it is whole.</param>
-    public UnfinishedBackup(string finished)
+    /// <param name="path">Without its ending.</param>
+    public UnfinishedBackup(string path)
     {
-        FaultPoints.Pass("create", finished + Ending);
-        Folder = PrivateFolder.Create(finished + Ending);
+        FaultPoints.Pass("create", path + Ending);
+        Folder = PrivateFolder.Create(path + Ending);
         _lock = Lock(Folder, FileMode.OpenOrCreate);
     }
 
@@ -41,8 +41,8 @@ internal sealed class UnfinishedBackup : IDisposable
         }
     }
 
-    /// <summary>Puts it on the disk, and returns its lasting name.</summary>
-    public string Finish()
+    /// <summary>Puts it on the disk under its lasting path, which it returns.</summary>
+    public string Finish(string path)
     {
         foreach (var file in Directory.GetFiles(Folder).Where(file => Path.GetFileName(file) != LockName)) Disk.FlushFile(file);
         foreach (var below in Directory.GetDirectories(Folder)) Disk.FlushFolder(below);
@@ -51,8 +51,8 @@ internal sealed class UnfinishedBackup : IDisposable
         if (OperatingSystem.IsWindows()) _lock.Dispose();
         Disk.DeleteFile(_lock.Name);
         _lock.Dispose();
-        Disk.Rename(Folder, Folder[..^Ending.Length]);
-        return Folder[..^Ending.Length];
+        Disk.Rename(Folder, path);
+        return path;
     }
 
     public void Dispose() => _lock.Dispose();

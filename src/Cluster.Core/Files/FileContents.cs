@@ -85,7 +85,7 @@ internal sealed class FileContents : IDisposable
     /// A part of a file's content; null if it is gone. The stream throws <see cref="DownloadException"/> if it is cut short, or if
     /// it is the whole file and that is damaged.
     /// </summary>
-    public async Task<Stream?> OpenAsync(string file, long offset, long length, CancellationToken cancel)
+    public async Task<ForwardStream?> OpenAsync(string file, long offset, long length, CancellationToken cancel)
     {
         if (await LocateAsync(file).ConfigureAwait(false) is not [var (key, stored), ..]) return null;
         var store = Stores.Recorded(stored.Store);
@@ -97,6 +97,25 @@ internal sealed class FileContents : IDisposable
 
         if (await ExistsAsync(file).ConfigureAwait(false)) Lost.Add(stored);
         return null;
+    }
+
+    /// <summary>
+    /// The same for a user. A file that was found damaged is read from its start, so that resuming its download does not complete it.
+    /// </summary>
+    public async Task<Stream?> DownloadAsync(string file, long offset, long length, CancellationToken cancel)
+    {
+        if (!Lost.Has(file)) return await OpenAsync(file, offset, length, cancel).ConfigureAwait(false);
+        if (await OpenAsync(file, 0, offset + length, cancel).ConfigureAwait(false) is not { } content) return null;
+        try
+        {
+            await content.SkipAsync(offset, cancel).ConfigureAwait(false);
+            return content;
+        }
+        catch
+        {
+            await content.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
     }
 
     /// <summary>Passes a file's content to a reader, for work that must go on after one bad file.</summary>

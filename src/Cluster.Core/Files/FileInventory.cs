@@ -8,7 +8,7 @@ namespace ActorCluster.Files;
 /// <param name="Files">Whole files.</param>
 /// <param name="Bytes">Of those.</param>
 /// <param name="Borrowed">Those of them whose objects another cluster has written.</param>
-/// <param name="Leftovers">Objects that nodes have yet to delete, or that are being written.</param>
+/// <param name="Leftovers">Contents that nodes have yet to delete, or that are being written.</param>
 internal sealed record StoreUse(string Store, long Files, long Bytes, long Borrowed, long Leftovers);
 
 /// <summary>Lists and checks the files of all stores. It writes nothing to the database. Calls throw <see cref="HostException"/>.</summary>
@@ -40,7 +40,10 @@ internal sealed class FileInventory(FileContents contents)
                 FROM {WholeFiles}
                 UNION ALL
                 SELECT o.store, NULL, NULL FROM {_tables.Objects} o
-                WHERE {isOwn} AND NOT {_tables.IsNeeded}) objects
+                WHERE {isOwn} AND NOT {_tables.IsNeeded}
+                UNION ALL
+                SELECT '{DatabaseFileStore.Called}', NULL, NULL FROM {_tables.Pieces} p
+                WHERE p.part = 0 AND NOT EXISTS (SELECT 1 FROM {_tables.FilesWithObjects} WHERE f.id = p.file AND o.id IS NULL)) objects
             GROUP BY 1 ORDER BY 1
             """,
             row => new StoreUse(row.GetString(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3), row.GetInt64(4)),

@@ -22,6 +22,14 @@ internal abstract class ForwardStream : Stream
 
     public abstract override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default);
 
+    /// <summary>Reads so many bytes, and drops them.</summary>
+    public async Task SkipAsync(long count, CancellationToken cancel)
+    {
+        var piece = new byte[Math.Min(count, PieceBytes)];
+        for (var left = count; left > 0; left -= piece.Length)
+            await ReadExactlyAsync(piece.AsMemory(0, (int)Math.Min(left, piece.Length)), cancel).ConfigureAwait(false);
+    }
+
     public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
         ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 

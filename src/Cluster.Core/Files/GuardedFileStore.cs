@@ -50,6 +50,8 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         }
     }
 
+    public Task<string?> RecordedMarkerAsync() => _marker.RecordedAsync();
+
     /// <summary>False if the store answers, and lacks the marker.</summary>
     public async Task<bool> HasMarkerAsync()
     {

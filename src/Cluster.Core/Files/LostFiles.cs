@@ -19,6 +19,8 @@ internal sealed class LostFiles
             + FileInventory.PutBackAdvice
         : null;
 
+    public bool Has(string file) => _stores.ContainsKey(file);
+
     public void Add(StoredFile file)
     {
         if (_stores.Count < CountMax) _stores[file.Id] = file.Store;

@@ -38,13 +38,19 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         return await keys.MoveNextAsync().ConfigureAwait(false);
     }
 
-    /// <summary>A warning for a store that has strays; else null. It lists the store at most once a day, or once they are gone.</summary>
+    /// <summary>
+    /// A warning for a store that has strays; else null. It lists the store again after a day, once they are gone, and once the store
+    /// has been marked anew.
+    /// </summary>
     public async Task<string?> WarningAsync(GuardedFileStore store, CancellationToken cancel)
     {
+        var marker = await store.RecordedMarkerAsync().ConfigureAwait(false);
         if (!_counted.TryGetValue(store.Name, out var census) || Stopwatch.GetElapsedTime(census.At) > s_countHolds
+            || census.Marker != marker
             || (census.Example is { } example && !await IsThereAsync(store, example, cancel).ConfigureAwait(false)))
         {
-            census = _counted[store.Name] = await SearchAsync(store, cancel).ConfigureAwait(false);
+            census = _counted[store.Name] = new Census(
+                await SearchAsync(store, cancel).ConfigureAwait(false), marker, Stopwatch.GetTimestamp());
         }
 
         return census.Example is null ? null
@@ -52,10 +58,10 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
                 + "Deletion and erasure do not reach them. If no other cluster uses that store, run: actorcluster files prune";
     }
 
-    /// <summary>The database has lost commits, and may have lost rows of objects.</summary>
+    /// <summary>The last search no longer counts, as after the database has lost commits.</summary>
     public void CountAgain() => _counted.Clear();
 
-    /// <summary>For an erasure: where contents of deleted files may be left that this cluster does not delete.</summary>
+    /// <summary>For an erasure: where contents may be left that this cluster does not delete. It searches the stores anew.</summary>
     public async Task<List<string>> RemainsAsync(CancellationToken cancel)
     {
         var (isOwn, values) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
@@ -68,6 +74,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
             row => $"The file store '{row.GetString(0)}' keeps {row.GetInt64(1)} deleted files, because another cluster stored them. "
                 + "If that cluster is gone for good, run: actorcluster files adopt",
             values).ConfigureAwait(false);
+        CountAgain();
         foreach (var store in stores.Others)
         {
             try
@@ -96,15 +103,15 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         }
     }
 
-    private async Task<Census> SearchAsync(GuardedFileStore store, CancellationToken cancel)
+    private async Task<string?> SearchAsync(GuardedFileStore store, CancellationToken cancel)
     {
         await foreach (var key in InAsync(store, cancel).ConfigureAwait(false))
         {
             // An object that was deleted between the listing and the query looks like a stray.
-            if (await IsThereAsync(store, key, cancel).ConfigureAwait(false)) return new Census(key, Stopwatch.GetTimestamp());
+            if (await IsThereAsync(store, key, cancel).ConfigureAwait(false)) return key;
         }
 
-        return new Census(null, Stopwatch.GetTimestamp());
+        return null;
     }
 
     /// <summary>The store's keys, but for those whose row <c>o</c> meets a condition.</summary>
@@ -121,5 +128,5 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         }
     }
 
-    private sealed record Census(string? Example, long At);
+    private sealed record Census(string? Example, string? Marker, long At);
 }

@@ -78,7 +78,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         : null;
 
     public Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel) =>
-        Contents.OpenAsync(id, offset, length, cancel);
+        Contents.DownloadAsync(id, offset, length, cancel);
 
     /// <inheritdoc cref="IRoomFiles.WaitingAsync" />
     /// <exception cref="DbException">The database is unavailable.</exception>

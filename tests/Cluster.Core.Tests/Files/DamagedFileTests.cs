@@ -123,6 +123,28 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_download_that_is_resumed_is_cut_off_again_until_the_file_is_repaired()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(900_000);
+        await File.WriteAllBytesAsync(Object, new byte[900_000]);
+        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", file.Id));
+
+        await Assert.ThrowsAnyAsync<IOException>(RestAsync);
+
+        await File.WriteAllBytesAsync(Object, FileSite.Content(900_000));
+        Assert.Equal(FileSite.Content(900_000)[300_001..], await RestAsync());
+
+        async Task<byte[]> RestAsync()
+        {
+            using var rest = new MemoryStream();
+            await using var content = await site.Rooms.OpenFileAsync("lobby", file.Id, 300_001);
+            await content!.CopyToAsync(rest);
+            return rest.ToArray();
+        }
+    }
+
+    [Fact]
     public async Task A_damaged_copy_that_the_tool_of_0_3_0_has_made_is_neither_the_reference_nor_put_back()
     {
         var site = await NewSite("database").StartAsync();

@@ -634,6 +634,101 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         Assert.Equal(2, Directory.GetDirectories(site.Backups).Length);
     }
 
+    [Fact]
+    public async Task A_backup_has_the_time_of_its_snapshot_and_deletes_no_later_one()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        var copiedAt = DateTimeOffset.MaxValue;
+        string? later = null;
+        var outer = ExecutionContext.Capture()!;
+        await Task.Run(() =>
+        {
+            FaultPoints.Inject(point =>
+            {
+                if (point.Subject.EndsWith("files.sha256", StringComparison.Ordinal) && point.Action == "write") copiedAt = DateTimeOffset.UtcNow;
+                if (point.Subject.EndsWith("manifest.json", StringComparison.Ordinal) && point.Action == "create")
+                    ExecutionContext.Run(outer, _ => later = Task.Run(site.BackUpAsync).Result, null);
+                return null;
+            });
+            return site.RunAsync("backup", site.Backups, "--keep", "1");
+        });
+
+        var backups = new BackupShelf(site.Backups).All.ToList();
+        Assert.Equal(2, backups.Count);
+        Assert.Equal(later, backups[0].Folder);
+        Assert.InRange(backups[1].Manifest.MadeAt, copiedAt, backups[0].Manifest.MadeAt);
+        Assert.EndsWith($"{backups[1].Manifest.MadeAt:HHmmss.fff}Z", backups[1].Folder, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_erasure_names_the_objects_that_have_appeared_since_the_last_search()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5, "bob");
+        var path = (await ObjectsAsync()).Single();
+        await site.SendAsync(6, "fay");
+        var data = site.Node.Get<IUserData>();
+        Assert.Equal("", (await data.EraseAsync("bob").WaitAsync(TestCluster.Patience)).Remains);
+
+        await File.WriteAllBytesAsync(path, FileSite.Content(5)); // As from the store's own backup.
+
+        Assert.Contains("files prune", (await data.EraseAsync("fay").WaitAsync(TestCluster.Patience)).Remains, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Forget_says_that_the_store_answers_and_its_objects_are_found_once_it_is_marked_anew()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        var contents = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents;
+        var store = contents.Stores.Others.Single();
+        Assert.Null(await contents.Strays.WarningAsync(store, default));
+        await site.ExpectToolAsync(["files", "forget", "folder"], ExitCodes.Refused, "is not gone");
+
+        await site.RunAsync("files", "forget", "folder", "--yes");
+
+        Assert.NotNull(await contents.Strays.WarningAsync(store, default));
+    }
+
+    [Fact]
+    public async Task Former_copies_are_leftovers_and_no_files_that_a_backup_or_a_restore_has_left()
+    {
+        var site = await NewSite(store: "database").StartAsync();
+        await site.MarkedAsync();
+        await site.SendAsync(300_000);
+        await site.RunAsync("files", "move", "--to", "folder");
+        await site.ExpectToolAsync(["files", "--json"], 0, """{"store":"database","files":0,"bytes":0,"borrowed":0,"leftovers":1""");
+        Assert.DoesNotContain(
+            "files move", await NewSite(change: Elsewhere).RunAsync("restore", await site.BackUpAsync()), StringComparison.Ordinal);
+
+        await site.RunAsync("files", "move", "--to", "database");
+
+        Assert.DoesNotContain("left out", await site.RunAsync("backup", site.Backups), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Messages_name_an_empty_or_damaged_database_and_advise_only_what_a_backup_allows()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        await site.RunAsync("backup", site.Backups, "--without-files");
+        var (_, said) = await NewSite(change: Elsewhere).ToolAsync("restore", Directory.GetDirectories(site.Backups).Single(), "--adopt");
+        Assert.Contains("Give that one, since the backup has no files.", said, StringComparison.Ordinal);
+
+        var empty = NewSite();
+        await File.WriteAllBytesAsync(empty.Database, []);
+        await empty.ExpectToolAsync(["files"], ExitCodes.Refused, "o node of this");
+        await empty.ExpectToolAsync(["check", "--contents"], ExitCodes.Refused, "o node of this");
+
+        var damaged = NewSite();
+        await site.AskAsync($"VACUUM INTO '{damaged.Database}'");
+        var page = (long)(await damaged.AskAsync("SELECT rootpage FROM sqlite_master WHERE name = 'ac_journal'"))!;
+        using (var file = File.OpenHandle(damaged.Database, FileMode.Open, FileAccess.Write, FileShare.ReadWrite))
+            await RandomAccess.WriteAsync(file, new byte[4096], (page - 1) * 4096);
+        await damaged.ExpectToolAsync(["backup", damaged.Backups], 1, "The database is damaged");
+    }
+
     protected override void Elsewhere(FileStoreOptions options) => options.Folder = _root.CreateSubdirectory("elsewhere").FullName;
 
     protected override Task<List<string>> ObjectsAsync() =>
