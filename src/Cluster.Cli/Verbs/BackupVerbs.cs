@@ -67,7 +67,8 @@ internal static class BackupVerbs
             NotAudited = notAudited,
             Notes =
             [
-                .. spared.Select(old => $"kept: {old.Backup.Folder}, because no newer backup has {old.Files:N0} of its files"),
+                .. spared.Select(old => $"kept: {old.Backup.Folder}, because "
+                    + (old.Files == 0 ? "a restore reads it" : $"no newer backup has {old.Files:N0} of its files")),
                 .. made.IsStale ? (string[])[Stale] : [],
                 .. shelf.Warnings,
                 .. shelf.DatedAfter(made.Manifest.MadeAt),

@@ -119,7 +119,9 @@ internal static class FilesVerb
         List<Backup> backups = isOne ? [Backup.At(folder)] : [.. new BackupShelf(folder).All];
         foreach (var warning in new BackupShelf(folder).Warnings)
             await given.InvocationConfiguration.Error.WriteLineAsync(Output.Plain(warning)).ConfigureAwait(false);
-        if (backups.Count == 0) throw new RefusalException($"{folder} has no backup. Name one backup, or the folder that has all.");
+        var stores = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
+        if (backups.Count == 0 && stores.TrueForAll(use => use.Leftovers == 0))
+            throw new RefusalException($"{folder} has no backup. Name one backup, or the folder that has all.");
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = LongWork.TallyThatNamesAll(given);
         var replaceable = (given.GetValue(s_replaceChanged) ?? []).Select(id => id.Trim()).ToHashSet(StringComparer.OrdinalIgnoreCase);

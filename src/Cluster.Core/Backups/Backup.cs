@@ -17,6 +17,11 @@ internal sealed record Backup(string Folder, Manifest Manifest)
 
     public string Copy => Manifest.CopyIn(Folder, Manifest.Schema);
 
+    /// <summary>False once it has been deleted, or its share has dropped out.</summary>
+    public bool IsThere => File.Exists(ManifestFile);
+
+    private string ManifestFile => Path.Combine(Folder, Manifest.Name);
+
     /// <inheritdoc cref="Manifest.In" />
     public static Backup At(string folder) => new(folder, Manifest.In(folder));
 
@@ -55,6 +60,8 @@ internal sealed record Backup(string Folder, Manifest Manifest)
             var sound = inside is null ? [] : await DatabaseFileList.FindAsync(inside, copies.Known, broken, cancel).ConfigureAwait(false);
             var isStale = await PostgresScope.IsStaleAsync(source).ConfigureAwait(false);
             var otherSchemas = await PostgresScope.OtherSchemasAsync(source).ConfigureAwait(false);
+            if (files is not null) await copies.DropDeletedAsync(files, cancel).ConfigureAwait(false);
+            var hadNoneOutside = await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false);
             var madeAt = now + sinceNow.Elapsed; // The files may have taken hours.
             var rows = await method.CopyAsync(source, copy, cancel).ConfigureAwait(false);
             var listHash = inside is null ? null : await DatabaseFileList.WriteAsync(begun, inside, sound, cancel).ConfigureAwait(false);
@@ -62,8 +69,8 @@ internal sealed record Backup(string Folder, Manifest Manifest)
             var format = rows.GetValueOrDefault(FileTables.ObjectsName) > 0 ? Manifest.WithFileStores : Manifest.First;
             var manifest = new Manifest(
                 format, id, store.Schema, madeAt, Manifest.HashOf(copy), rows, origin, server, copies.SummaryOf(tally));
-            var hasNoneOutside = format > Manifest.First
-                && !await new FileInventory(inside!).OutsideDatabaseAsync().AnyAsync(cancel).ConfigureAwait(false);
+            var hasNoneOutside = format > Manifest.First && hadNoneOutside
+                && await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false);
             var backup = new Backup(
                 begun, manifest with { BrokenFiles = broken.Skipped, DatabaseFilesSha256 = listHash, HasNoneOutside = hasNoneOutside });
             tally.AddSkipped(broken);
@@ -98,4 +105,23 @@ internal sealed record Backup(string Folder, Manifest Manifest)
         if (!Manifest.HashOf(Copy).Equals(Manifest.Sha256, StringComparison.OrdinalIgnoreCase)) throw new BackupException($"{Copy} has changed since it was made. Take another backup.");
         await BackupMethod.For(IsPostgres).VerifyAsync(this, cancel).ConfigureAwait(false);
     }
+
+    /// <summary>Keeps it from being pruned, by a shared lock on its manifest.</summary>
+    public IDisposable Hold() => File.OpenHandle(ManifestFile, share: FileShare.Read);
+
+    public bool IsHeld()
+    {
+        try
+        {
+            File.OpenHandle(ManifestFile, share: FileShare.None).Dispose();
+            return false;
+        }
+        catch (IOException) when (IsThere)
+        {
+            return true;
+        }
+    }
+
+    private static async Task<bool> HasNoneOutsideAsync(FileContents? contents, CancellationToken cancel) =>
+        contents is null || !await new FileInventory(contents).OutsideDatabaseAsync().AnyAsync(cancel).ConfigureAwait(false);
 }

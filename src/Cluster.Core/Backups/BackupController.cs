@@ -25,6 +25,9 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     /// <summary>A backup that is made, while the older ones are not pruned or the database has not noted it.</summary>
     private Backup? _unsettled;
 
+    /// <summary>The folder of the backup that was the newest at the last pruning.</summary>
+    private string? _prunedAfter;
+
     /// <summary>Null to leave out the files that are outside the database.</summary>
     public FileContents? Files { get; init; }
 
@@ -65,6 +68,8 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         var wait = last is null ? TimeSpan.Zero : options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery;
         if (wait <= TimeSpan.Zero)
         {
+            if (last is not null && last.Folder != _prunedAfter && present.Count() > options.Keep)
+                await PruneSurplusAsync(last, log, stop).ConfigureAwait(false);
             var tally = new FileTally();
             last = _unsettled = await Backup.MakeAsync(store, _shelf, now, stop, Files, tally).ConfigureAwait(false);
             Made(log, last.Folder);
@@ -86,15 +91,40 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     {
         if (Directory.Exists(made.Folder))
         {
-            var spared = await BackupPruning.KeepAsync(_shelf, options.Keep, made, store).ConfigureAwait(false);
-            foreach (var (old, files) in spared) Spared(log, old.Folder, files);
-            _spared = spared.Count == 0 ? null
-                : "A backup is kept beyond Cluster:Backup:Keep, because it may have the only copy of a file. The log names it.";
+            await PruneAsync(made, log).ConfigureAwait(false);
             await folder.NoteAsync(made).ConfigureAwait(false);
         }
 
         _unsettled = null;
     }
+
+    /// <summary>After a manual backup or a restart, the disk may have no room for one more. A failure must not stop that one.</summary>
+    private async Task PruneSurplusAsync(Backup newest, ILogger log, CancellationToken stop)
+    {
+        try
+        {
+            await newest.VerifyAsync(stop).ConfigureAwait(false);
+            await PruneAsync(newest, log).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is BackupException or IOException or UnauthorizedAccessException)
+        {
+            _prunedAfter = newest.Folder;
+            NotPruned(log, cause.Message);
+        }
+    }
+
+    private async Task PruneAsync(Backup newest, ILogger log)
+    {
+        var spared = await BackupPruning.KeepAsync(_shelf, options.Keep, newest, store).ConfigureAwait(false);
+        spared.RemoveAll(old => old.Files == 0);
+        foreach (var (old, files) in spared) Spared(log, old.Folder, files);
+        _spared = spared.Count == 0 ? null
+            : "A backup is kept beyond Cluster:Backup:Keep, because it may have the only copy of a file. The log names it.";
+        _prunedAfter = newest.Folder;
+    }
+
+    [LoggerMessage(1605, LogLevel.Warning, "No backup was pruned before the next one: {Reason}")]
+    private static partial void NotPruned(ILogger log, string reason);
 
     [LoggerMessage(1602, LogLevel.Warning, "The backup lacks a file: {Reason}")]
     private static partial void Lacks(ILogger log, string reason);

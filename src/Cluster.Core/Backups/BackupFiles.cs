@@ -31,7 +31,7 @@ internal sealed class BackupFiles(string folder)
 
     /// <summary>Null if no file is outside the database.</summary>
     public BackedUpFiles? SummaryOf(FileTally tally) =>
-        File.Exists(_index) ? new(tally.Files, Manifest.HashOf(_index), tally.Skipped) : null;
+        File.Exists(_index) ? new(Entries.LongCount(), Manifest.HashOf(_index), tally.Skipped) : null;
 
     /// <summary>None if the index is not the one that the manifest names.</summary>
     public IEnumerable<(string Id, string Sha256)> EntriesIfSound(BackedUpFiles? expected) =>
@@ -72,6 +72,19 @@ internal sealed class BackupFiles(string folder)
             await File.AppendAllTextAsync(_index, line, cancel).ConfigureAwait(false);
         }
     });
+
+    /// <summary>Called right before the snapshot: a backup that is dated after an erasure must not have that user's files.</summary>
+    public async Task DropDeletedAsync(FileContents contents, CancellationToken cancel)
+    {
+        var existing = await new FileInventory(contents).AllAsync().Select(file => file.Id).ToHashSetAsync(null, cancel)
+            .ConfigureAwait(false);
+        var copies = Entries.ToLookup(entry => existing.Contains(entry.Id));
+        if (!copies.Contains(false)) return;
+        foreach (var (id, _) in copies[false]) Disk.DeleteFile(PathOf(id));
+        FaultPoints.Pass("create", _index);
+        await File.WriteAllTextAsync(_index, string.Concat(copies[true].Select(entry => LineOf(entry.Id, entry.Sha256))), cancel)
+            .ConfigureAwait(false);
+    }
 
     /// <exception cref="BackupException">A file is missing or has changed.</exception>
     public async Task VerifyAsync(BackedUpFiles expected, CancellationToken cancel)
@@ -129,6 +142,8 @@ internal sealed class BackupFiles(string folder)
         }
     }
 
+    private static string LineOf(string id, string hash) => $"{hash}  {Files}/{id}\n";
+
     /// <summary>Returns its line of the index; empty if it cannot be read, or has been deleted.</summary>
     private async Task<string> CopyAsync(FileContents contents, StoredFile file, FileTally tally, CancellationToken cancel)
     {
@@ -149,7 +164,7 @@ internal sealed class BackupFiles(string folder)
         }
 
         tally.Count(file.Bytes);
-        return $"{hash}  {Files}/{file.Id}\n";
+        return LineOf(file.Id, hash);
 
         async Task WriteAsync(Stream content)
         {

@@ -33,7 +33,7 @@ internal static class BackupPruning
     }
 
     /// <summary>Leaves so many backups of this one's database, itself among them, and those that <see cref="NeedsOf"/> spares.</summary>
-    /// <returns>The spared ones, each with the number of files that it is needed for.</returns>
+    /// <returns>The spared ones, each with the number of files that it is needed for; 0 if a restore reads it.</returns>
     public static async Task<List<(Backup Backup, long Files)>> KeepAsync(BackupShelf shelf, int count, Backup made, StoreAddress store)
     {
         // One with a later time, of a run that has overtaken this one or of a wrong clock, is neither counted nor deleted.
@@ -43,7 +43,7 @@ internal static class BackupPruning
         List<(Backup, long)> spared = [];
         foreach (var (old, needed) in others.Skip(count - 1).Zip(needs))
         {
-            if (needed > 0) spared.Add((old, needed));
+            if (needed > 0 || old.IsHeld()) spared.Add((old, needed));
             else BackupShelf.Delete(old);
         }
 

@@ -117,7 +117,7 @@ internal sealed class BackupShelf(string folder)
 
     private IEnumerable<(string Path, DateTimeOffset At)> Folders(string ending)
     {
-        foreach (var path in Directory.Exists(folder) ? Directory.GetDirectories(folder) : [])
+        foreach (var path in Directory.Exists(folder) ? Directory.GetDirectories(Path.GetFullPath(folder)) : [])
             if (DateTimeOffset.TryParseExact(Path.GetFileName(path), $"{Time}'{ending}'", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)) yield return (path, at);
     }
 }

@@ -3,7 +3,7 @@ using ActorCluster.Files;
 
 namespace ActorCluster.Backups;
 
-/// <summary>Gives the files that are lost or damaged a new content from backups. Nodes may run meanwhile.</summary>
+/// <summary>Gives the files that are lost or damaged a new content from backups or former copies. Nodes may run meanwhile.</summary>
 /// <remarks>It starts from the files that the database has, so it never brings back one that was deleted or erased.</remarks>
 /// <param name="contents">Of the database.</param>
 /// <param name="backups">Searched in this order.</param>
@@ -34,6 +34,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         // The plain copies come first: they have a hash of their own, and need no program of PostgreSQL.
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromFolderAsync(backup, cancel).ConfigureAwait(false);
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromDatabaseAsync(backup, cancel).ConfigureAwait(false);
+        foreach (var file in StillLost) await FromFormerCopyAsync(file, cancel).ConfigureAwait(false);
         foreach (var (_, why) in _lost.Values) tally.Skip(why);
     }
 
@@ -82,6 +83,25 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         var inside = await copies.AmongAsync(StillLost, _known, cancel).ConfigureAwait(false);
         await foreach (var (file, content) in copies.ReadAsync(inside, cancel).ConfigureAwait(false))
             await PutBackAsync(file, content, cancel).ConfigureAwait(false);
+    }
+
+    private async Task FromFormerCopyAsync(StoredFile file, CancellationToken cancel)
+    {
+        foreach (var (store, key) in await new FileInventory(contents).FormerCopiesAsync(file).ConfigureAwait(false))
+        {
+            try
+            {
+                var copy = await contents.Stores.Named(store).OpenAsync(key, 0, file.Bytes, cancel).ConfigureAwait(false);
+                if (copy is null) continue;
+                await using var content = new DownloadStream(copy, file.Bytes, store, _known.Of(file) ?? "");
+                await PutBackAsync(file, content, cancel).ConfigureAwait(false);
+                return;
+            }
+            catch (Exception cause) when (cause is DownloadException || (cause is HostException host && SweepFailures.IsOfStore(host)))
+            {
+                _lost[file.Id] = (file, $"{_lost[file.Id].Why} Its former copy was of no use: {cause.Message}");
+            }
+        }
     }
 
     private async Task PutBackAsync(StoredFile file, Stream content, CancellationToken cancel)

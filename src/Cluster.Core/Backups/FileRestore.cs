@@ -34,6 +34,9 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     {
         if (!adopts && !hasTables && backup.Manifest.Format < Manifest.WithFileStores)
             await ExpectUnusedAsync(cancel).ConfigureAwait(false);
+        if (!adopts && hasTables && backup.Manifest.Format >= Manifest.WithFileStores
+            && !await contents.Owners.HasForeignAsync().ConfigureAwait(false))
+            throw new BackupException("An earlier run has adopted the file stores. Add --adopt again.");
         if (Target is null) return;
         var isBegun = hasTables && await ExpectSameStoreAsync(Target).ConfigureAwait(false);
         if (Target is not GuardedFileStore target) return;
@@ -114,7 +117,9 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             if (await store.HasMarkerAsync().ConfigureAwait(false)) continue;
             throw new BackupException(
                 $"The file store '{store.Name}' is not mounted, or is not the one that the backup was made from. Give that one, "
-                + (backup.Manifest.Files is null ? "since the backup has no files." : "or give an empty folder or prefix without --adopt."));
+                + (backup.Manifest.Files is null
+                    ? "since the backup has no files."
+                    : "or give an empty folder or prefix without --adopt."));
         }
     }
 
@@ -129,6 +134,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             cancel.ThrowIfCancellationRequested();
             if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
+                if (!backup.IsThere) throw new BackupException($"{backup.Folder} has vanished. Mount its share again.");
                 tally.Skip(problem);
                 continue;
             }

@@ -27,6 +27,7 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
     {
         if (backup.IsPostgres && backup.Manifest.Schema != store.Schema)
             throw new BackupException($"The backup is of the PostgreSQL schema {backup.Manifest.Schema}. Specify a PostgreSQL database with Search Path={backup.Manifest.Schema}.");
+        using var held = backup.Hold();
         var method = BackupMethod.For(store.IsPostgres);
         await method.HasTablesOfAsync(backup, store).ConfigureAwait(false); // Before the lock, which leaves a file.
         if (store.File is { } file) Directory.CreateDirectory(Path.GetDirectoryName(file)!);

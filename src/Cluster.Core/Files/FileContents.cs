@@ -20,7 +20,7 @@ internal sealed class FileContents : IDisposable
         Owners = new FileOwners(Tables);
         Stores = new FileStores(Tables, Owners);
         Strays = new StrayObjects(Tables, Stores, Owners);
-        Sweeper = new FileSweeper(Tables, Stores, Owners);
+        Sweeper = new FileSweeper(this, Tables, Stores, Owners);
     }
 
     public FileTables Tables { get; }

@@ -82,6 +82,16 @@ internal sealed class FileInventory(FileContents contents)
             $"({StoredFile.StoreColumn} <> @store OR (o.id IS NOT NULL AND NOT {isOwn}))", [.. values, ("store", store.Name)]);
     }
 
+    /// <summary>Where a file was before it was moved or put back, the newest first. The copies may be gone.</summary>
+    public async Task<List<(string Store, string Key)>> FormerCopiesAsync(StoredFile file)
+    {
+        var copies = await _tables.ReadAsync(
+            $"SELECT store, id FROM {_tables.Objects} WHERE file = @file AND state = {ObjectState.Replaced} ORDER BY at DESC",
+            row => (row.GetString(0), row.GetString(1)), ("file", file.Id)).ConfigureAwait(false);
+        if (file.Store != DatabaseFileStore.Called) copies.Add((DatabaseFileStore.Called, file.Id));
+        return copies;
+    }
+
     /// <summary>Throws if a store with files of this user has failed.</summary>
     public async Task ProbeStoresOfAsync(string user)
     {

@@ -21,6 +21,9 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     /// <summary>That of <see cref="FileStoreOptions.Store"/>.</summary>
     public IFileStore Preferred => field ??= Named(Options.Store);
 
+    /// <summary>Set when <see cref="Recorded"/> has thrown.</summary>
+    public bool WasAskedForUnknown { get; set; }
+
     public FileStoreOptions Options { get; private set; } = new();
 
     /// <param name="options">Without faults.</param>
@@ -47,8 +50,16 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
 
     /// <summary>The same for a store that the database names, and that may be gone.</summary>
     /// <inheritdoc cref="Named" path="/exception" />
-    public IFileStore Recorded(string name) => Find(name) ?? throw new HostException(
-        HostFailure.StoreUnavailable, $"The file store '{name}' is not configured here; {Advice} {ForgetAdvice(name)}");
+    public IFileStore Recorded(string name)
+    {
+        if (Find(name) is { } store) return store;
+        WasAskedForUnknown = true;
+        throw new HostException(HostFailure.StoreUnavailable, FaultOf(name)!);
+    }
+
+    /// <summary>Null if this process has a store that the database names.</summary>
+    public string? FaultOf(string name) =>
+        Find(name) is null ? $"The file store '{name}' is not configured here; {Advice} {ForgetAdvice(name)}" : null;
 
     public static string ForgetAdvice(string name) => $"If it is gone for good, run: actorcluster files forget {name}";
 

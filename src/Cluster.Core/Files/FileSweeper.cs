@@ -6,7 +6,7 @@ namespace ActorCluster.Files;
 /// <summary>
 /// Deletes contents that no file needs. Removing a file's row is thus what queues their deletion. Several nodes may run it.
 /// </summary>
-internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwners owners)
+internal sealed class FileSweeper(FileContents contents, FileTables tables, FileStores stores, FileOwners owners)
 {
     /// <summary>After a move, downloads that have begun get so long to finish.</summary>
     private static readonly TimeSpan s_formerKeptFor = TimeSpan.FromMinutes(10);
@@ -15,41 +15,34 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
 
     private string IsOfNoFile => $"NOT EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file)";
 
-    /// <summary>The present store of the file of the row <c>o</c>; empty if it is the database, or the file is gone.</summary>
-    private string Successor => $"""
-        coalesce((
-            SELECT min(c.store) FROM {tables.Objects} c JOIN {tables.Files} f ON f.id = c.file
-            WHERE c.file = o.file AND c.state = {ObjectState.Current} AND f.message >= 0), '')
-        """;
-
     /// <summary>Deletes the content of a file whose row is gone.</summary>
     /// <exception cref="HostException">The database or a store has failed; <see cref="SweepAsync"/> does the rest.</exception>
     public async Task SweepFileAsync(string file)
     {
         await stores.Database.DeleteAsync(file, default).ConfigureAwait(false);
         if (await tables.HasHashesAsync().ConfigureAwait(false)) await DeleteHashesAsync([file]).ConfigureAwait(false);
-        await DeleteObjectsAsync($"o.file = @file AND {IsOfNoFile}", [("file", file)], new(stores), default).ConfigureAwait(false);
+        await DeleteObjectsAsync($"o.file = @file AND {IsOfNoFile}", [("file", file)], new(), default).ConfigureAwait(false);
     }
 
     /// <summary>
     /// Deletes all that is due. A store or an object that fails does not hold up the others. The former copy of a moved file stays
-    /// while its new store fails, since it may be the last one.
+    /// while the new one cannot be read, since it may be the last one.
     /// </summary>
     /// <exception cref="HostException">Something is left.</exception>
     public async Task SweepAsync(CancellationToken stop)
     {
-        var failures = new SweepFailures(stores);
+        var failures = new SweepFailures();
         var pieces = tables.EachAsync(
             $"""
-            SELECT DISTINCT o.file, {Successor} FROM {tables.Pieces} o
+            SELECT DISTINCT o.file FROM {tables.Pieces} o
             WHERE o.file > @after AND ({IsOfNoFile} OR EXISTS (
                 SELECT 1 FROM {tables.Objects} c
                 WHERE c.file = o.file AND c.state = {ObjectState.Current} AND {tables.IsOlder("c.at", s_formerKeptFor)}))
             """,
-            row => (File: row.GetString(0), Successor: row.GetString(1)));
-        await foreach (var (file, successor) in pieces.ConfigureAwait(false))
+            row => row.GetString(0));
+        await foreach (var file in pieces.ConfigureAwait(false))
         {
-            if (await failures.WorksAsync(successor).ConfigureAwait(false))
+            if (await NeedsNoFormerCopyAsync(file, failures, stop).ConfigureAwait(false))
                 await stores.Database.DeleteAsync(file, stop).ConfigureAwait(false);
         }
 
@@ -67,7 +60,7 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
     /// <summary>Deletes the objects of a user's files, while their rows still say whose they are.</summary>
     /// <inheritdoc cref="SweepAsync" path="/exception" />
     public Task SweepUserAsync(string user, CancellationToken stop) =>
-        DeleteObjectsAsync($"o.file IN (SELECT id FROM {tables.Files} WHERE user_name = @user)", [("user", user)], new(stores), stop);
+        DeleteObjectsAsync($"o.file IN (SELECT id FROM {tables.Files} WHERE user_name = @user)", [("user", user)], new(), stop);
 
     /// <summary>
     /// Gives up a store that is gone for good, so that deletions no longer wait for it. Its files are lost, but for those whose copy
@@ -97,7 +90,8 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
     {
         await foreach (var found in OwnObjectsAsync(where, values).ConfigureAwait(false))
         {
-            if (failures.Has(found.Store) || !await failures.WorksAsync(found.Successor).ConfigureAwait(false)) continue;
+            if (failures.Has(found.Store)) continue;
+            if (found.FormerOf is { } file && !await NeedsNoFormerCopyAsync(file, failures, stop).ConfigureAwait(false)) continue;
             try
             {
                 await stores.Named(found.Store).DeleteAsync(found.Id, stop).ConfigureAwait(false);
@@ -112,7 +106,22 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
         failures.ThrowIfAny();
     }
 
-    private async IAsyncEnumerable<(string Id, string Store, bool MayStillBeWritten, string Successor)> OwnObjectsAsync(
+    /// <summary>True if the file is deleted, or its present copy is there. One that is lost becomes a warning.</summary>
+    private async Task<bool> NeedsNoFormerCopyAsync(string id, SweepFailures failures, CancellationToken stop)
+    {
+        if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file) return true;
+        try
+        {
+            return !failures.Has(file.Store) && await contents.CheckAsync(file, stop).ConfigureAwait(false) is null;
+        }
+        catch (HostException cause) when (SweepFailures.IsOfStore(cause))
+        {
+            failures.Add(file.Store, cause);
+            return false;
+        }
+    }
+
+    private async IAsyncEnumerable<(string Id, string Store, bool MayStillBeWritten, string? FormerOf)> OwnObjectsAsync(
         string where, (string, object)[] values)
     {
         var any = $"SELECT 1 FROM {tables.Objects} o WHERE {where} LIMIT 1";
@@ -120,11 +129,13 @@ internal sealed class FileSweeper(FileTables tables, FileStores stores, FileOwne
         var (isOwn, ofOwner) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
         var objects = tables.EachAsync(
             $"""
-            SELECT o.id, o.store, o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", s_abandonedAfter)}, {Successor}
+            SELECT o.id, o.store, o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", s_abandonedAfter)},
+                CASE WHEN o.state = {ObjectState.Replaced} THEN o.file END
             FROM {tables.Objects} o
             WHERE o.id > @after AND {where} AND {isOwn}
             """,
-            row => (row.GetString(0), row.GetString(1), row.GetBoolean(2), row.GetString(3)), [.. values, .. ofOwner]);
+            row => (row.GetString(0), row.GetString(1), row.GetBoolean(2), row.IsDBNull(3) ? null : row.GetString(3)),
+            [.. values, .. ofOwner]);
         await foreach (var found in objects.ConfigureAwait(false)) yield return found;
     }
 

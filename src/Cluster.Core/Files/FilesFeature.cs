@@ -13,11 +13,11 @@ internal sealed class FilesFeature(
     private static readonly TimeSpan s_countEvery = TimeSpan.FromHours(1);
 
     private volatile string?[] _census = [];
-    private volatile string? _borrowed;
+    private volatile string[] _ofUse = [];
     private long? _countedAt;
 
     public override IEnumerable<string?> Warnings =>
-        [.. contents.Stores.Others.Select(store => store.Warning), contents.Lost.Warning, _borrowed, .. TakesCensus() ? _census : []];
+        [.. contents.Stores.Others.Select(store => store.Warning), contents.Lost.Warning, .. _ofUse, .. TakesCensus() ? _census : []];
 
     public override void Configure(NodeContext context)
     {
@@ -52,21 +52,24 @@ internal sealed class FilesFeature(
 
     private async Task<NextStep> WatchAsync(CancellationToken stop)
     {
-        if (contents.Stores.Others.Count > 0) await WatchOthersAsync().ConfigureAwait(false);
+        if (contents.Stores.Others.Count > 0) await contents.Owners.ClaimAsync().ConfigureAwait(false);
+        if (_ofUse.Length > 0 || contents.Stores.WasAskedForUnknown
+            || _countedAt is not { } countedAt || node.Clock.GetElapsedTime(countedAt) >= s_countEvery)
+        {
+            await CountAsync().ConfigureAwait(false);
+        }
+
+        await Task.WhenAll(contents.Stores.Others.Select(store => store.ProbeAsync())).ConfigureAwait(false);
         await contents.Lost.CheckAsync(contents, node.Clock, stop).ConfigureAwait(false);
         return NextStep.AfterPeriod;
     }
 
-    private async Task WatchOthersAsync()
+    private async Task CountAsync()
     {
-        await contents.Owners.ClaimAsync().ConfigureAwait(false);
-        if (_borrowed is not null || _countedAt is not { } countedAt || node.Clock.GetElapsedTime(countedAt) >= s_countEvery)
-        {
-            _borrowed = FileInventory.BorrowedWarning(await new FileInventory(contents).UseAsync().ConfigureAwait(false));
-            _countedAt = node.Clock.GetTimestamp();
-        }
-
-        await Task.WhenAll(contents.Stores.Others.Select(store => store.ProbeAsync())).ConfigureAwait(false);
+        contents.Stores.WasAskedForUnknown = false;
+        var use = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
+        _ofUse = [.. use.Select(store => contents.Stores.FaultOf(store.Store)).Append(FileInventory.BorrowedWarning(use)).OfType<string>()];
+        _countedAt = node.Clock.GetTimestamp();
     }
 
     /// <summary>A store that fails has a warning of its own, and is counted when it is back.</summary>

@@ -5,44 +5,52 @@ namespace ActorCluster.Files;
 /// <summary>The files that this node has found lost or damaged, until they are repaired or deleted. Thread-safe.</summary>
 internal sealed class LostFiles
 {
-    /// <summary>One is enough for the warning, and a further download adds a file again.</summary>
+    /// <summary>The one that was found first makes room. A further download adds it again.</summary>
     private const int CountMax = 100;
 
-    /// <summary>On average, a damaged file is read again at no more than this rate.</summary>
-    private const long ComparedBytesPerSecond = 10 << 20;
+    /// <summary>On average, damaged files are read again at no more than this rate.</summary>
+    private const double ComparedBytesPerSecond = 10 << 20;
 
-    private readonly ConcurrentDictionary<string, string> _stores = new();
-    private volatile Comparison? _last;
+    private readonly ConcurrentDictionary<string, Entry> _files = new();
+    private long _added;
+    private long _turns;
+    private DateTimeOffset _restsUntil;
 
-    public string? Warning => _stores.Values.Min(StringComparer.Ordinal) is { } store
+    public string? Warning => _files.Values.Select(entry => entry.Store).Min(StringComparer.Ordinal) is { } store
         ? $"The file store '{store}' has lost the content of a file, or damaged it. actorcluster check --contents lists such files. "
             + FileInventory.PutBackAdvice
         : null;
 
-    public bool Has(string file) => _stores.ContainsKey(file);
+    public bool Has(string file) => _files.ContainsKey(file);
 
     public void Add(StoredFile file)
     {
-        if (_stores.Count < CountMax) _stores[file.Id] = file.Store;
+        _files.TryAdd(file.Id, new Entry(file.Store, Interlocked.Increment(ref _added)));
+        if (_files.ToArray() is { Length: > CountMax } all) _files.TryRemove(all.MinBy(entry => entry.Value.Number));
     }
 
-    /// <summary>Forgets those that are back or deleted, up to the first that is not.</summary>
+    /// <summary>Forgets those that are back or deleted. The damaged ones are compared in turns. One caller at a time.</summary>
     public async Task CheckAsync(FileContents contents, TimeProvider clock, CancellationToken stop)
     {
-        foreach (var id in _stores.Keys.Order(StringComparer.Ordinal))
+        var now = clock.GetUtcNow();
+        if (_restsUntil < now) _restsUntil = now;
+        foreach (var (id, entry) in _files.ToArray().OrderBy(entry => entry.Value.LastTurn))
         {
             if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is { } file)
             {
-                if (await contents.CheckAsync(file, stop).ConfigureAwait(false) is not null) return;
-                var pause = TimeSpan.FromSeconds(file.Bytes / ComparedBytesPerSecond);
-                if (_last?.File == id && clock.GetElapsedTime(_last.At) < pause) return;
-                _last = new Comparison(id, clock.GetTimestamp());
-                if (await contents.CompareAsync(file, stop).ConfigureAwait(false) is not null) return;
+                if (_restsUntil - now > TimeSpan.FromSeconds(30) || await contents.CheckAsync(file, stop).ConfigureAwait(false) is not null)
+                    continue;
+                _restsUntil += TimeSpan.FromSeconds(file.Bytes / ComparedBytesPerSecond);
+                entry.LastTurn = ++_turns;
+                if (await contents.CompareAsync(file, stop).ConfigureAwait(false) is not null) continue;
             }
 
-            _stores.TryRemove(id, out _);
+            _files.TryRemove(id, out _);
         }
     }
 
-    private sealed record Comparison(string File, long At);
+    private sealed record Entry(string Store, long Number)
+    {
+        public long LastTurn { get; set; }
+    }
 }

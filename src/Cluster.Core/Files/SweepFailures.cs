@@ -3,7 +3,7 @@ using ActorCluster.Entities;
 namespace ActorCluster.Files;
 
 /// <summary>The stores and objects that have failed during one sweep, which goes on without them.</summary>
-internal sealed class SweepFailures(FileStores stores)
+internal sealed class SweepFailures
 {
     private readonly Dictionary<string, HostException> _stores = [];
     private readonly FileTally _objects = new();
@@ -17,22 +17,6 @@ internal sealed class SweepFailures(FileStores stores)
     {
         if (cause.IsOfOneObject) _objects.Skip(cause.Message);
         else _stores[store] = cause;
-    }
-
-    /// <summary>Probes a store that has not failed yet. True for an empty name.</summary>
-    public async Task<bool> WorksAsync(string store)
-    {
-        if (store.Length == 0) return true;
-        try
-        {
-            if (!Has(store) && stores.Named(store) is GuardedFileStore other) await other.ProbeAsync().ConfigureAwait(false);
-        }
-        catch (HostException cause) when (IsOfStore(cause))
-        {
-            Add(store, cause);
-        }
-
-        return !Has(store);
     }
 
     /// <exception cref="HostException">Something has failed.</exception>

@@ -83,6 +83,31 @@ public sealed class BackupTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task The_controller_prunes_a_surplus_before_it_needs_the_space()
+    {
+        var backups = new BackupOptions { Keep = 1 };
+        await using var net = new TestNet(output) { Settings = (_, options) => options.Backup = backups };
+        var folder = Path.Combine(net.Folder, "backups");
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        var store = ann.Node.Store;
+        await ann.StopAsync();
+        foreach (var days in (int[])[-3, -2])
+            await Backup.MakeAsync(store, new BackupShelf(folder), DateTimeOffset.UtcNow.AddDays(days), default);
+        var atBegin = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
+        FaultPoints.Inject(point =>
+        {
+            if (point.Subject.EndsWith(".unfinished", StringComparison.Ordinal))
+                atBegin.TrySetResult(Directory.GetDirectories(folder).Length);
+            return null;
+        });
+        backups.Folder = folder;
+
+        net.Start("ann");
+
+        Assert.Equal(1, await atBegin.Task.WaitAsync(TestCluster.Patience));
+    }
+
+    [Fact]
     public async Task A_folder_that_cannot_be_written_is_a_warning_of_the_doctor()
     {
         await using var net = new TestNet(output) { Settings = (_, o) => o.Backup.Folder = o.Store.Sqlite, Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.5) } };

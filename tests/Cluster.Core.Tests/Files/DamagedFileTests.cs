@@ -89,7 +89,8 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
     public async Task The_warning_stays_while_any_of_the_damaged_files_is_left()
     {
         var site = await NewSite("database").StartAsync();
-        var (first, last) = (await site.SendAsync(5), await site.SendAsync(6));
+        var sent = new[] { await site.SendAsync(5), await site.SendAsync(6) }.Order().ToList();
+        var (first, last) = (sent[0], sent[1]);
         await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(length(data))");
         await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", first.Id));
         await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", last.Id));
@@ -97,6 +98,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
 
         await site.Rooms.DeleteAsync("lobby", "ann", last.Seq);
         await contents.Lost.CheckAsync(contents, TimeProvider.System, default);
+        Assert.Equal((true, false), (contents.Lost.Has(first.Id), contents.Lost.Has(last.Id)));
         Assert.NotNull(contents.Lost.Warning);
 
         await site.Rooms.DeleteAsync("lobby", "ann", first.Seq);

@@ -646,7 +646,8 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         {
             FaultPoints.Inject(point =>
             {
-                if (point.Subject.EndsWith("files.sha256", StringComparison.Ordinal) && point.Action == "write") copiedAt = DateTimeOffset.UtcNow;
+                if (point.Subject.EndsWith("files.sha256", StringComparison.Ordinal) && point.Action == "write")
+                    copiedAt = DateTimeOffset.UtcNow;
                 if (point.Subject.EndsWith("manifest.json", StringComparison.Ordinal) && point.Action == "create")
                     ExecutionContext.Run(outer, _ => later = Task.Run(site.BackUpAsync).Result, null);
                 return null;
@@ -727,6 +728,101 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         using (var file = File.OpenHandle(damaged.Database, FileMode.Open, FileAccess.Write, FileShare.ReadWrite))
             await RandomAccess.WriteAsync(file, new byte[4096], (page - 1) * 4096);
         await damaged.ExpectToolAsync(["backup", damaged.Backups], 1, "The database is damaged");
+    }
+
+    [Fact]
+    public async Task A_backup_has_no_copy_of_a_file_that_was_erased_before_its_snapshot()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5, "bob");
+        var outer = ExecutionContext.Capture()!;
+        FaultPoints.Inject(point =>
+        {
+            if (point.Action == "write" && point.Subject.EndsWith("files.sha256", StringComparison.Ordinal))
+                ExecutionContext.Run(outer, _ => Task.Run(() => site.Node.Get<IUserData>().EraseAsync("bob")).Wait(), null);
+            return null;
+        });
+
+        var backup = await site.BackUpAsync();
+
+        Assert.Empty(Directory.GetFiles(Path.Combine(backup, "files")));
+        Assert.Equal(0, Backup.At(backup).Manifest.Files!.Count);
+    }
+
+    [Fact]
+    public async Task A_backup_that_is_being_restored_is_not_pruned()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        var backup = await site.BackUpAsync();
+        var outer = ExecutionContext.Capture()!;
+        string? said = null;
+        FaultPoints.Inject(point =>
+        {
+            if (point.Action == "rename" && said is null)
+                ExecutionContext.Run(outer, _ => said = Task.Run(() => site.RunAsync("backup", site.Backups, "--keep", "1")).Result, null);
+            return null;
+        });
+
+        await NewSite(change: Elsewhere).RunAsync("restore", backup);
+
+        Assert.Contains($"kept: {backup}, because a restore reads it", said, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_restore_that_has_adopted_the_stores_goes_on_only_with_adopt()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        var backup = await site.BackUpAsync();
+        var restored = NewSite();
+        await Task.Run(() =>
+        {
+            FaultPoints.Inject(point =>
+                point.Subject.StartsWith("after UPDATE ac_file_owner SET origin", StringComparison.Ordinal)
+                    ? new IOException("Ended.")
+                    : null);
+            return restored.ExpectToolAsync(["restore", backup, "--adopt"], 1);
+        });
+
+        await restored.ExpectToolAsync(["restore", backup], ExitCodes.Refused, "Add --adopt again");
+
+        await restored.RunAsync("restore", backup, "--adopt");
+    }
+
+    [Theory]
+    [InlineData("database", "folder")]
+    [InlineData("folder", "database")]
+    public async Task The_former_copy_of_a_file_that_its_new_store_has_lost_stays_and_is_put_back(string former, string target)
+    {
+        var site = await NewSite(store: former).StartAsync();
+        await site.MarkedAsync();
+        var file = await site.SendAsync(300_000);
+        await site.RunAsync("files", "move", "--to", target);
+        if (target == "folder") File.Delete((await ObjectsAsync()).Single());
+        else await site.AskAsync("DELETE FROM ac_file_part");
+
+        await site.TidyLaterAsync();
+
+        await site.WarnsAsync("has lost the content of a file");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
+        await site.TidyLaterAsync();
+        await site.ExpectAsync(file.Id, 300_000);
+        Assert.Equal((1, 0), ((await ObjectsAsync()).Count, await site.CountAsync("ac_file_part")));
+    }
+
+    [Fact]
+    public async Task A_node_warns_of_a_store_that_has_files_and_that_it_lacks()
+    {
+        FileStoreOptions options = null!;
+        var site = await NewSite(change: given => options = given).StartAsync();
+        await site.SendAsync(5);
+        options.Store = "database";
+        options.Folder = "";
+
+        await site.RestartAsync();
+
+        await site.WarnsAsync("The file store 'folder' is not configured here");
     }
 
     protected override void Elsewhere(FileStoreOptions options) => options.Folder = _root.CreateSubdirectory("elsewhere").FullName;
