@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using ActorCluster.Admin;
 using ActorCluster.Backups;
 using ActorCluster.Files;
 using ActorCluster.Hosting;
@@ -61,7 +60,7 @@ internal static class BackupVerbs
         // For the control centre. The audit below reports a database that takes no writes.
         await new BackupFolder(store, given.GetRequiredValue(Shelf)).NoteAsync(made!)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var notAudited = await AuditAsync(given, $"backup to {made!.Folder}").ConfigureAwait(false);
+        var notAudited = await ToolAudit.WriteAsync(given, $"backup to {made!.Folder}").ConfigureAwait(false);
         var code = Told(given, "made", made, new Outcome(tally)
         {
             NotAudited = notAudited,
@@ -119,7 +118,8 @@ internal static class BackupVerbs
                 .ConfigureAwait(false);
         }
 
-        var notAudited = await AuditAsync(given, $"restore of {backup.Manifest.MadeAt:u} from {backup.Folder}").ConfigureAwait(false);
+        var notAudited = await ToolAudit.WriteAsync(given, $"restore of {backup.Manifest.MadeAt:u} from {backup.Folder}")
+            .ConfigureAwait(false);
         return Told(given, "restored", backup, new Outcome(restore.Tally)
         {
             LeftOut = leftOut,
@@ -158,15 +158,6 @@ internal static class BackupVerbs
                 .ConfigureAwait(false);
     }
 
-    /// <returns>Why it is not in the audit log; null where it is. A store that can only be read must still be saved.</returns>
-    private static async Task<string?> AuditAsync(ParseResult given, string what)
-    {
-        await using var line = new StoreLine(StoreOption.AddressOf(given));
-        try { await line.TransactAsync(db => new AuditTable(line.Store, db).WriteAsync(Guid.CreateVersion7(), $"tool of {NodeCall.Who}", "the database", what, "done.")).ConfigureAwait(false); }
-        catch (StoreUnavailableException away) { return away.Message; }
-        return null;
-    }
-
     /// <returns>1 if files are missing.</returns>
     private static int Told(ParseResult given, string what, Backup backup, Outcome outcome)
     {
@@ -185,8 +176,7 @@ internal static class BackupVerbs
             people.Line($"{what}: {backup.Folder}, with {events:N0} events up to {at:u}");
             if (backup.Manifest.Files is { } copies)
                 people.Line($"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost");
-            else if (backup.Manifest is { Format: >= Manifest.WithFileStores, HasNoneOutside: false })
-                people.Line("files outside the database: left out");
+            else if (backup.Manifest.LeavesFilesOut) people.Line("files outside the database: left out");
             if (backup.Manifest.BrokenFiles is > 0 and var broken)
                 people.Line($"files in the database that were lost or damaged: {broken:N0}");
             if (notAudited is not null) people.Line($"not in the audit log: {notAudited}");

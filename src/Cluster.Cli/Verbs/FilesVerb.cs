@@ -212,6 +212,21 @@ internal static class FilesVerb
         return null;
     }
 
+    private static async Task AuditAsync(ParseResult given, string outcome)
+    {
+        var what = given.CommandResult.Command.Name switch
+        {
+            "move" => $"move --to {given.GetValue(s_to)}",
+            "forget" => $"forget {given.GetValue(s_store)}",
+            "put-back" => $"put-back {given.GetValue(s_backups)}",
+            "adopt" => "adopt",
+            "prune" when given.GetValue(s_yes) => "prune",
+            _ => null, // It has only read.
+        };
+        if (what is not null && await ToolAudit.WriteAsync(given, $"files {what}", outcome).ConfigureAwait(false) is { } why)
+            await given.InvocationConfiguration.Error.WriteLineAsync($"not in the audit log: {Output.Plain(why)}").ConfigureAwait(false);
+    }
+
     private static Command With(Command verb, Func<ParseResult, FileContents, CancellationToken, Task<int>> run)
     {
         verb.Add(StoreOption.Store);
@@ -225,7 +240,14 @@ internal static class FilesVerb
             {
                 if (await contents.Owners.IsSecretUnknownAsync().ConfigureAwait(false))
                     throw new RefusalException("no node of this database has used the secret in Cluster__Secret. Correct or unset it.");
-                return await run(given, contents, cancel).ConfigureAwait(false);
+                var code = await run(given, contents, cancel).ConfigureAwait(false);
+                await AuditAsync(given, code == 0 ? "done." : "done, but for some files.").ConfigureAwait(false);
+                return code;
+            }
+            catch (UnfinishedException)
+            {
+                await AuditAsync(given, "not finished.").ConfigureAwait(false);
+                throw;
             }
             catch (Exception cause) when (cause is BackupException || StoreUnavailableException.IsCause(cause))
             {

@@ -39,7 +39,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     private async Task RunAsync(TaskRunner tasks, ILogger log, CancellationToken stop)
     {
         using var over = stop.Register(() => _incomplete = _unreadable = _spared = null);
-        var task = new BackgroundTask(Name, "No backup can be made in Cluster:Backup:Folder", LookEvery, StepAsync)
+        var task = new BackgroundTask(Name, "No backup can be made or pruned in Cluster:Backup:Folder", LookEvery, StepAsync)
         {
             FirstAfter = TimeSpan.Zero,
             RetryMax = RetryMax,
@@ -63,8 +63,9 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         var folder = new BackupFolder(store, options.Folder);
         if (_shelf.IsEmpty) _vanished ??= await folder.VanishedAsync(source.Db).ConfigureAwait(false);
 
-        // One of a clock that was far ahead must not put off all others.
-        var last = present.FirstOrDefault(backup => backup.Manifest.MadeAt <= now + LookEvery);
+        // One of a clock that was far ahead must not put off all others, nor must one without the files that are wanted.
+        var last = present.FirstOrDefault(
+            backup => backup.Manifest.MadeAt <= now + LookEvery && (Files is null || !backup.Manifest.LeavesFilesOut));
         var wait = last is null ? TimeSpan.Zero : options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery;
         if (wait <= TimeSpan.Zero)
         {

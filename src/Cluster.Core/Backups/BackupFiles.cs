@@ -90,7 +90,7 @@ internal sealed class BackupFiles(string folder)
     public async Task VerifyAsync(BackedUpFiles expected, CancellationToken cancel)
     {
         if (await DamageOfAsync(_index, expected.Sha256, cancel).ConfigureAwait(false) is { } ofIndex)
-            throw new BackupException($"{ofIndex} Take another backup.");
+            throw new BackupException($"{ofIndex} The backup can still be restored, perhaps without files from before 0.4.0.");
         var damaged = new FileTally();
         foreach (var (id, hash) in Entries)
         {

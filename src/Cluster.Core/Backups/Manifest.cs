@@ -42,6 +42,10 @@ internal sealed record Manifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasNoneOutside { get; init; }
 
+    /// <summary>Whether it was made without files, although some were outside the database.</summary>
+    [JsonIgnore]
+    public bool LeavesFilesOut => Format >= WithFileStores && Files is null && !HasNoneOutside;
+
     /// <summary>How many files were lost, damaged or unreadable when it was made.</summary>
     [JsonIgnore]
     public long MissingFiles => BrokenFiles + (Files?.Lost ?? 0);

@@ -102,7 +102,11 @@ internal sealed class PostgresBackupMethod : BackupMethod
             ? await target.Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}").ConfigureAwait(false)
             : [];
         foreach (var id in incarnations)
-            if (await PostgresMembershipTable.IsLockedAsync(target.Db, id).ConfigureAwait(false)) throw Restore.Runs(store);
+        {
+            if (await PostgresMembershipTable.IsLockedAsync(target.Db, id, inAnyDatabase: false).ConfigureAwait(false))
+                throw Restore.Runs(store);
+        }
+
         throw new BackupException(
             $"{StoreLocation.Describe(store)} has tables, which will not be overwritten. Name another database, or run: " +
             $"ALTER SCHEMA {store.Schema} RENAME TO {store.Schema}_before");

@@ -1,5 +1,3 @@
-using ActorCluster.Storage;
-
 namespace ActorCluster.Backups;
 
 /// <summary>What a backup of PostgreSQL lacks, although it is sound.</summary>

@@ -1,5 +1,4 @@
 using ActorCluster.Entities;
-using ActorCluster.Storage;
 
 namespace ActorCluster.Files;
 

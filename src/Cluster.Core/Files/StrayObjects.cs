@@ -20,6 +20,14 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
 
     public async IAsyncEnumerable<string> InAsync(GuardedFileStore store, [EnumeratorCancellation] CancellationToken cancel)
     {
+        if (tables.Store.IsPostgres
+            && await tables.ReadAsync("SELECT pg_is_in_recovery()", row => row.GetBoolean(0)).ConfigureAwait(false) is [true])
+        {
+            throw new HostException(
+                HostFailure.StoreUnavailable,
+                "This server is a standby and may lack the newest files, so it cannot tell which objects are unknown. Name the primary.");
+        }
+
         await store.ProbeAsync().ConfigureAwait(false);
         var (isOwn, values) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
 

@@ -13,11 +13,12 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
     private bool _holdsLock;
     private bool _knowsTimeline;
 
-    public static async Task<bool> IsLockedAsync(StoreSession db, long incarnationId)
+    public static async Task<bool> IsLockedAsync(StoreSession db, long incarnationId, bool inAnyDatabase = true)
     {
         const string Held = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 1 "
             + "AND (CAST(classid AS bigint) << 32 | CAST(objid AS bigint)) = @life";
-        return await db.CountAsync(Held, ("life", incarnationId)).ConfigureAwait(false) > 0;
+        const string Here = " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())";
+        return await db.CountAsync(inAnyDatabase ? Held : Held + Here, ("life", incarnationId)).ConfigureAwait(false) > 0;
     }
 
     protected override void Opened()

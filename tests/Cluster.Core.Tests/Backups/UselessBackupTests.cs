@@ -2,6 +2,7 @@ using ActorCluster.Backups;
 using ActorCluster.Jobs;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Cli;
+using ActorCluster.Tests.Files;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using Xunit.Abstractions;
@@ -81,6 +82,31 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
 
     [Fact]
     [Trait(Needs.Name, Needs.Postgres)]
+    public async Task No_object_is_pruned_by_what_a_standby_knows()
+    {
+        using var server = new PostgresServer();
+        var share = Directory.CreateTempSubdirectory("actorcluster-files-");
+        await using (var site = await new FileSite(output, new() { Store = "folder", Folder = share.FullName }, server.ConnectionString)
+            .StartAsync())
+        {
+            await site.MarkedAsync();
+            using var standby = server.Standby();
+            standby.Execute("SELECT pg_wal_replay_pause()");
+            var file = await site.SendAsync(5);
+            string[] options = ["--store", $"postgres:{standby.ConnectionString}", "--files", $"Folder={share}"];
+
+            var (code, said) = await ToolTests.RunAsync(["files", "prune", "--yes", .. options]);
+
+            Assert.True(code != 0 && said.Contains("standby", StringComparison.Ordinal), $"{code}: {said}");
+            await site.ExpectAsync(file.Id, 5);
+            Assert.DoesNotContain("files prune", (await ToolTests.RunAsync(["check", .. options])).Said, StringComparison.Ordinal);
+        }
+
+        share.Remove();
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task The_row_count_of_an_applications_table_does_not_stop_a_restore()
     {
         using var server = new PostgresServer();
@@ -92,8 +118,12 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         var backup = Backup.At((string)made["backup"]!);
         backup.Manifest.Rows["orders"] = 0; // As after a TRUNCATE between the dump and the count, which no snapshot hides.
         backup.Manifest.Write(backup.Folder);
+        string[] restore = ["restore", backup.Folder, "--store", $"postgres:{server.ConnectionString};Database=second"];
 
-        await ToolTests.JsonAsync("restore", backup.Folder, "--store", $"postgres:{server.ConnectionString};Database=second");
+        await ToolTests.JsonAsync(restore);
+
+        // The node runs on the first database.
+        Assert.Contains("will not be overwritten", (await ToolTests.RunAsync(restore)).Said, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
-using ActorCluster.Files;
 using ActorCluster.Rooms;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Users;
@@ -10,22 +9,8 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Files;
 
 /// <summary>Files that keep their length and change their content, in a store or in a backup.</summary>
-public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
+public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(output)
 {
-    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("actorcluster-damage-");
-    private readonly List<FileSite> _sites = [];
-
-    private string Object => Directory.GetFiles(_root.FullName, new string('?', 32), SearchOption.AllDirectories)
-        .Single(path => Path.GetFileName(path).Length == 32);
-
-    public Task InitializeAsync() => Task.CompletedTask;
-
-    public async Task DisposeAsync()
-    {
-        foreach (var site in _sites) await site.DisposeAsync();
-        _root.Remove();
-    }
-
     [Theory]
     [InlineData("folder")]
     [InlineData("database")]
@@ -34,7 +19,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         var site = await NewSite(store).StartAsync();
         await site.MarkedAsync();
         var file = await site.SendAsync(300_000);
-        if (store == "folder") await File.WriteAllBytesAsync(Object, new byte[300_000]);
+        if (store == "folder") await File.WriteAllBytesAsync(OnlyObject, new byte[300_000]);
         else await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(length(data)) WHERE part = 0");
         await site.SendAsync(6);
 
@@ -58,7 +43,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(5);
         var whole = await site.BackUpAsync();
-        await File.WriteAllBytesAsync(Object, new byte[5]);
+        await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
 
         await site.ExpectToolAsync(
             ["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", $"{file.Id} in the store 'folder' is damaged");
@@ -70,8 +55,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
     [Fact]
     public async Task The_warning_ends_with_the_repair_also_on_a_node_without_another_store()
     {
-        _sites.Add(new FileSite(output, new()));
-        var site = await _sites[0].StartAsync();
+        var site = await NewSite("database", options => options.Folder = "").StartAsync();
         var file = await site.SendAsync(5);
         await site.BackUpAsync();
         await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
@@ -112,7 +96,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         const int Bytes = 17_000_000;
         var site = await NewSite().StartAsync();
         await site.SendAsync(Bytes);
-        await File.WriteAllBytesAsync(Object, new byte[Bytes]);
+        await File.WriteAllBytesAsync(OnlyObject, new byte[Bytes]);
         using var export = new MemoryStream();
 
         await site.Node.Get<IUserData>().ExportAsync("ann", export);
@@ -129,12 +113,12 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
     {
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(900_000);
-        await File.WriteAllBytesAsync(Object, new byte[900_000]);
+        await File.WriteAllBytesAsync(OnlyObject, new byte[900_000]);
         await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", file.Id));
 
         await Assert.ThrowsAnyAsync<IOException>(RestAsync);
 
-        await File.WriteAllBytesAsync(Object, FileSite.Content(900_000));
+        await File.WriteAllBytesAsync(OnlyObject, FileSite.Content(900_000));
         Assert.Equal(FileSite.Content(900_000)[300_001..], await RestAsync());
 
         async Task<byte[]> RestAsync()
@@ -202,7 +186,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         var backup = await site.BackUpAsync();
         await File.WriteAllBytesAsync(Path.Combine(backup, "files", damaged.Id), new byte[5]);
         await using var locked = File.Open(Path.Combine(backup, "files", unreadable.Id), FileMode.Open, FileAccess.Read, FileShare.None);
-        var restored = NewSite();
+        var restored = NewSite(change: Elsewhere);
 
         await restored.ExpectToolAsync(["restore", backup], 1, "restored:", damaged.Id, unreadable.Id, "put-back");
 
@@ -220,7 +204,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         var file = await site.SendAsync(5);
         var backup = await site.BackUpAsync();
         File.Delete(Path.Combine(backup, "files.sha256"));
-        var restored = NewSite();
+        var restored = NewSite(change: Elsewhere);
 
         await restored.RunAsync("restore", backup);
 
@@ -235,7 +219,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         var file = await site.SendAsync(5);
         var sound = await site.BackUpAsync();
         await File.WriteAllBytesAsync(Path.Combine(await site.BackUpAsync(), "files", file.Id), new byte[5]);
-        File.Delete(Object);
+        File.Delete(OnlyObject);
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "2"], 1, $"kept: {sound}");
     }
@@ -247,7 +231,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
     {
         var site = await NewSite(store).StartAsync();
         await site.SendAsync(5);
-        if (store == "folder") await File.WriteAllBytesAsync(Object, new byte[5]);
+        if (store == "folder") await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
         else await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
         await site.ExpectToolAsync(["backup", site.Backups], 1);
         var backup = Directory.GetDirectories(site.Backups).Single();
@@ -255,7 +239,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         var (code, said) = await ToolTests.RunAsync("verify", backup, "--json");
 
         Assert.Equal((1, 1), (code, (int?)JsonNode.Parse(said)!["missingFiles"]));
-        await NewSite(store).ExpectToolAsync(["restore", backup], 1, "put-back");
+        await NewSite(store, Elsewhere).ExpectToolAsync(["restore", backup], 1, "put-back");
     }
 
     [Fact]
@@ -301,7 +285,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         var file = await SendWithoutHashAsync(site);
         var whole = await site.BackUpAsync();
         if (isMoved) await site.RunAsync("files", "move", "--to", "folder");
-        if (isMoved) await File.WriteAllBytesAsync(Object, new byte[5]);
+        if (isMoved) await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
         else await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "is damaged");
@@ -316,7 +300,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
         var site = await NewSite().StartAsync();
         var file = await SendWithoutHashAsync(site);
         var whole = await site.BackUpAsync();
-        await File.WriteAllBytesAsync(Object, new byte[5]);
+        await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
         await site.RunAsync("files", "move", "--to", "database");
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "in the store 'database' is damaged");
@@ -330,9 +314,9 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
     {
         var site = await NewSite().StartAsync();
         var file = await SendWithoutHashAsync(site);
-        await File.WriteAllBytesAsync(Object, new byte[5]);
+        await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
         await site.BackUpAsync();
-        await File.WriteAllBytesAsync(Object, FileSite.Content(5));
+        await File.WriteAllBytesAsync(OnlyObject, FileSite.Content(5));
 
         await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, $"--replace-changed {file.Id}");
         await site.ExpectToolAsync(["files", "put-back", site.Backups, "--replace-changed", new string('0', 32)], 1, "put back: 0");
@@ -394,16 +378,10 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : IAsyncLifetime
     private async Task<string> DisagreeAsync(FileSite site)
     {
         var sound = await site.BackUpAsync();
-        await File.WriteAllBytesAsync(Object, new byte[5]);
+        await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
         await site.RunAsync("backup", $"{site.Backups}2");
         var damaged = Directory.GetDirectories($"{site.Backups}2").Single();
         Directory.Move(damaged, Path.Combine(site.Backups, Path.GetFileName(damaged)));
         return sound;
-    }
-
-    private FileSite NewSite(string store = "folder")
-    {
-        _sites.Add(new FileSite(output, new() { Store = store, Folder = _root.CreateSubdirectory($"{_sites.Count}").FullName }));
-        return _sites[^1];
     }
 }

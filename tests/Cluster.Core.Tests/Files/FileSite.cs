@@ -1,3 +1,4 @@
+using ActorCluster.Backups;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Files;
@@ -27,6 +28,7 @@ internal sealed class FileSite : IAsyncDisposable
             Settings = (_, node) =>
             {
                 node.Files = options;
+                node.Backup = Schedule;
                 node.Secret = Secret;
                 node.Retention.JournalAge = TimeSpan.Zero;
             },
@@ -36,6 +38,9 @@ internal sealed class FileSite : IAsyncDisposable
     }
 
     public string Secret { get; set; } = "the secret of the original";
+
+    /// <summary>Read when a node starts.</summary>
+    public BackupOptions Schedule { get; } = new();
 
     public string Database { get; }
 
