@@ -25,16 +25,19 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
 
     /// <summary>
     /// Deletes all that is due. A store or an object that fails does not hold up the others. The former copy of a moved file stays
-    /// while the new one cannot be read, since it may be the last one.
+    /// until the new one has been compared with its hash, since it may be the last sound one.
     /// </summary>
+    /// <param name="withFormerCopies">False leaves those alone, since comparing may take hours.</param>
+    /// <param name="stop">Ends it.</param>
     /// <exception cref="HostException">Something is left.</exception>
-    public async Task SweepAsync(CancellationToken stop)
+    public async Task SweepAsync(bool withFormerCopies, CancellationToken stop)
     {
         var failures = new SweepFailures();
+        var mayBeFormer = withFormerCopies ? "TRUE" : "FALSE";
         var pieces = tables.EachAsync(
             $"""
             SELECT DISTINCT o.file FROM {tables.Pieces} o
-            WHERE o.file > @after AND ({IsOfNoFile} OR EXISTS (
+            WHERE o.file > @after AND ({IsOfNoFile} OR {mayBeFormer} AND EXISTS (
                 SELECT 1 FROM {tables.Objects} c
                 WHERE c.file = o.file AND c.state = {ObjectState.Current} AND {tables.IsOlder("c.at", s_formerKeptFor)}))
             """,
@@ -50,7 +53,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
             await DeleteHashesAsync(files).ConfigureAwait(false);
         var isDue = $"""
             ({IsOfNoFile}
-                OR (o.state = {ObjectState.Replaced} AND {tables.IsOlder("o.at", s_formerKeptFor)})
+                OR ({mayBeFormer} AND o.state = {ObjectState.Replaced} AND {tables.IsOlder("o.at", s_formerKeptFor)})
                 OR (o.state = {ObjectState.Pending} AND {tables.IsOlder("o.at", s_abandonedAfter)}))
             """;
         await DeleteObjectsAsync(isDue, [], failures, stop).ConfigureAwait(false);
@@ -105,13 +108,13 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         failures.ThrowIfAny();
     }
 
-    /// <summary>True if the file is deleted, or its present copy is there. One that is lost becomes a warning.</summary>
+    /// <summary>True if the file is deleted, or its present copy is sound. One that is not becomes a warning.</summary>
     private async Task<bool> NeedsNoFormerCopyAsync(string id, SweepFailures failures, CancellationToken stop)
     {
         if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file) return true;
         try
         {
-            return !failures.Has(file.Store) && await contents.CheckAsync(file, stop).ConfigureAwait(false) is null;
+            return !failures.Has(file.Store) && await contents.CompareAsync(file, stop).ConfigureAwait(false) is null;
         }
         catch (HostException cause) when (SweepFailures.IsOfStore(cause))
         {

@@ -36,7 +36,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     public long BytesMax => Contents.Stores.Options.BytesMax;
 
-    /// <summary>Contents are known to be left, so the next <see cref="TidyAsync"/> should come soon. It reports what fails.</summary>
+    /// <summary>Contents are known to be left, so the next <see cref="TidyAsync(CancellationToken)"/> should come soon. It reports what fails.</summary>
     public bool NeedsTidying { get => _needsTidying; set => _needsTidying = value; }
 
     private FileTables Tables => Contents.Tables;
@@ -107,7 +107,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     public StoreStatement Delete(string room, long seq) =>
         new($"DELETE FROM {_files} WHERE room = @room AND message = @seq", ("room", RoomJournal.IdOf(room)), ("seq", seq));
 
-    /// <summary>Removes their contents. It need not be awaited, and never fails: it leaves the rest to <see cref="TidyAsync"/>.</summary>
+    /// <summary>Removes their contents. It need not be awaited, and never fails: it leaves the rest to <see cref="TidyAsync(CancellationToken)"/>.</summary>
     public async Task DropAsync(IReadOnlyList<RoomFile> files)
     {
         // The rows that an erasure has withdrawn stay until it has deleted their contents.
@@ -115,22 +115,10 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     }
 
     /// <summary>Removes the files whose messages are gone or never came, and all contents that no file needs.</summary>
-    public async Task TidyAsync(CancellationToken stop = default)
+    public Task TidyAsync(CancellationToken stop = default)
     {
         NeedsTidying = false;
-        var overdue = Tables.EachAsync(
-            $"""
-            SELECT f.id FROM {_files} f
-            WHERE f.id > @after AND ((f.message <= 0 AND f.at < @before) OR (f.message > 0 AND NOT EXISTS ({_message})))
-            """,
-            row => row.GetString(0), ("before", UnixMs(Waiting)));
-        await foreach (var id in overdue.ConfigureAwait(false))
-        {
-            stop.ThrowIfCancellationRequested();
-            await Tables.WriteAsync($"DELETE FROM {_files} WHERE id = @id", ("id", id)).ConfigureAwait(false);
-        }
-
-        await Contents.Sweeper.SweepAsync(stop).ConfigureAwait(false);
+        return TidyAsync(withFormerCopies: true, stop);
     }
 
     /// <summary>A user's whole files, but for those of expired messages.</summary>
@@ -161,7 +149,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         List<string> remains = [];
         try
         {
-            await TidyAsync(stop).ConfigureAwait(false);
+            await TidyAsync(withFormerCopies: false, stop).ConfigureAwait(false);
         }
         catch (HostException cause) when (cause.InnerException is null) // A store has failed, not the database.
         {
@@ -174,6 +162,23 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     }
 
     public void Dispose() => Contents.Dispose();
+
+    private async Task TidyAsync(bool withFormerCopies, CancellationToken stop)
+    {
+        var overdue = Tables.EachAsync(
+            $"""
+            SELECT f.id FROM {_files} f
+            WHERE f.id > @after AND ((f.message <= 0 AND f.at < @before) OR (f.message > 0 AND NOT EXISTS ({_message})))
+            """,
+            row => row.GetString(0), ("before", UnixMs(Waiting)));
+        await foreach (var id in overdue.ConfigureAwait(false))
+        {
+            stop.ThrowIfCancellationRequested();
+            await Tables.WriteAsync($"DELETE FROM {_files} WHERE id = @id", ("id", id)).ConfigureAwait(false);
+        }
+
+        await Contents.Sweeper.SweepAsync(withFormerCopies, stop).ConfigureAwait(false);
+    }
 
     private async Task DropAsync(string id, string condition)
     {

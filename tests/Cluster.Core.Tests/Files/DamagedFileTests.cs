@@ -131,6 +131,23 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     }
 
     [Fact]
+    public async Task The_former_copy_of_a_moved_file_stays_while_the_new_one_is_damaged()
+    {
+        var site = await NewSite("database").StartAsync();
+        await site.MarkedAsync();
+        var file = await site.SendAsync(300_000);
+        await site.RunAsync("files", "move", "--to", "folder");
+        await File.WriteAllBytesAsync(OnlyObject, new byte[300_000]);
+
+        await site.TidyLaterAsync();
+
+        Assert.Equal(2, await site.CountAsync("ac_file_part"));
+        await site.WarnsAsync("check --contents");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
+        await site.ExpectAsync(file.Id, 300_000);
+    }
+
+    [Fact]
     public async Task A_damaged_copy_that_the_tool_of_0_3_0_has_made_is_neither_the_reference_nor_put_back()
     {
         var site = await NewSite("database").StartAsync();
