@@ -35,7 +35,8 @@ internal static class Restores
         ];
         foreach (var (way, to) in ways)
         {
-            var backup = await Backup.MakeAsync(StoreLocation.Of(from), new BackupShelf(folder.Path), DateTimeOffset.UtcNow, default).ConfigureAwait(false);
+            var backup = await new NewBackup(StoreLocation.Of(from), new BackupShelf(folder.Path))
+                .MakeAsync(DateTimeOffset.UtcNow, default).ConfigureAwait(false);
             var started = Stopwatch.GetTimestamp();
             await new Restore(backup, StoreLocation.Of(to), ClusterSchema.All).RunAsync(default).ConfigureAwait(false);
             (seconds[way], from, events) = (Stopwatch.GetElapsedTime(started).TotalSeconds, to, backup.Manifest.Rows[JournalSchema.Journal]);

@@ -51,7 +51,8 @@ internal static class BackupVerbs
         await new LongWork(given, tally, "No older backup has lost a file. Run it again.") { HasBegun = () => tally.HasBegun }
             .RunAsync(async cancel =>
             {
-                made = await Backup.MakeAsync(store, shelf, DateTimeOffset.UtcNow, cancel, files, tally).ConfigureAwait(false);
+                made = await new NewBackup(store, shelf) { Files = files, Tally = tally }.MakeAsync(DateTimeOffset.UtcNow, cancel)
+                    .ConfigureAwait(false);
                 tally.Begin($"deleting the backups before {made.Folder}, which is made");
                 if (given.GetValue(Keep) is { } count && !made.IsStale)
                     spared = await BackupPruning.KeepAsync(shelf, count, made, store).ConfigureAwait(false);
@@ -138,7 +139,7 @@ internal static class BackupVerbs
                 $"the stores are adopted, and {restore.Tally.Files:N0} missing files were put back. "
                 + (restore.Tally.Skipped == 0
                     ? "To delete what was uploaded after the backup, run: actorcluster files prune"
-                    : "If files were moved after the backup, they are in their store under other keys: restore a later backup"))
+                    : "If files were moved after the backup, run put-back with their new store too, or restore a later backup"))
                         .ConfigureAwait(false);
         }
 

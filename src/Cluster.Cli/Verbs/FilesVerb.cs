@@ -23,7 +23,11 @@ internal static class FilesVerb
         HelpName = "ID",
     };
     private static readonly Argument<string> s_store = new("STORE") { Description = "folder or s3." };
-    private static readonly Argument<string> s_backups = new("FOLDER") { Description = "One backup, or the folder that has all." };
+    private static readonly Argument<string?> s_backups = new("FOLDER")
+    {
+        Description = "One backup, or the folder that has all. Without it, only the stores are searched.",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
 
     public static Command Make()
     {
@@ -70,23 +74,32 @@ internal static class FilesVerb
         var use = (await new FileInventory(contents).UseAsync().ConfigureAwait(false))
             .Find(store => store.Store != DatabaseFileStore.Called && store.Store.Equals(name, StringComparison.OrdinalIgnoreCase))
             ?? throw new RefusalException($"no store outside the database is called '{name}' and has files. See: actorcluster files");
+        var fault = await FaultOfAsync(contents, use.Store).ConfigureAwait(false);
         if (!given.GetValue(s_yes))
         {
             throw new RefusalException(
-                $"{use.Files:N0} files would be lost for good, and nothing in {use.Store} is deleted. "
-                + $"{await StateOfAsync(contents, use.Store).ConfigureAwait(false)} Confirm with --yes.");
+                $"{use.Files:N0} files would be lost, and nothing in {use.Store} is deleted. "
+                + $"{fault ?? "That store answers, so it is not gone: move its files instead."} Confirm with --yes.");
         }
 
         await contents.Sweeper.ForgetStoreAsync(use.Store).ConfigureAwait(false);
+        if (fault is null)
+        {
+            await given.InvocationConfiguration.Error.WriteLineAsync(
+                "The store still answers. If this was a mistake, get its files again by: actorcluster files put-back")
+                .ConfigureAwait(false);
+        }
+
         return await ShowAsync(given, contents, cancel).ConfigureAwait(false);
     }
 
-    private static async Task<string> StateOfAsync(FileContents contents, string store)
+    /// <summary>Null if the store works.</summary>
+    private static async Task<string?> FaultOfAsync(FileContents contents, string store)
     {
         try
         {
             await ((GuardedFileStore)contents.Stores.Named(store)).ProbeAsync().ConfigureAwait(false);
-            return "That store answers, so it is not gone: move its files instead.";
+            return null;
         }
         catch (HostException cause)
         {
@@ -114,14 +127,7 @@ internal static class FilesVerb
 
     private static async Task<int> PutBackAsync(ParseResult given, FileContents contents, CancellationToken cancel)
     {
-        var folder = given.GetRequiredValue(s_backups);
-        var isOne = File.Exists(Path.Combine(folder, Manifest.Name)) || Manifest.IsDenied(folder);
-        List<Backup> backups = isOne ? [Backup.At(folder)] : [.. new BackupShelf(folder).All];
-        foreach (var warning in new BackupShelf(folder).Warnings)
-            await given.InvocationConfiguration.Error.WriteLineAsync(Output.Plain(warning)).ConfigureAwait(false);
-        var stores = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
-        if (backups.Count == 0 && stores.TrueForAll(use => use.Leftovers == 0))
-            throw new RefusalException($"{folder} has no backup. Name one backup, or the folder that has all.");
+        var backups = given.GetValue(s_backups) is { } folder ? await BackupsInAsync(given, folder).ConfigureAwait(false) : [];
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = LongWork.TallyThatNamesAll(given);
         var replaceable = (given.GetValue(s_replaceChanged) ?? []).Select(id => id.Trim()).ToHashSet(StringComparer.OrdinalIgnoreCase);
@@ -130,6 +136,16 @@ internal static class FilesVerb
         return Told(
             given, tally, new JsonObject { ["putBack"] = tally.Files, ["bytes"] = tally.Bytes, ["lost"] = tally.Skipped },
             "put back", "files are not put back.");
+    }
+
+    private static async Task<List<Backup>> BackupsInAsync(ParseResult given, string folder)
+    {
+        if (File.Exists(Path.Combine(folder, Manifest.Name)) || Manifest.IsDenied(folder)) return [Backup.At(folder)];
+        var shelf = new BackupShelf(folder);
+        foreach (var warning in shelf.Warnings)
+            await given.InvocationConfiguration.Error.WriteLineAsync(Output.Plain(warning)).ConfigureAwait(false);
+        return shelf.All.ToList() is [_, ..] backups ? backups : throw new RefusalException(
+            $"{folder} has no backup. Name one backup or the folder that has all, or name none to search only the stores.");
     }
 
     private static async Task<int> PruneAsync(ParseResult given, FileContents contents, CancellationToken cancel)
@@ -180,8 +196,8 @@ internal static class FilesVerb
         {
             if (await contents.CheckAsync(file, cancel).ConfigureAwait(false) is not { } problem) continue;
             throw new RefusalException(
-                $"{problem} If it was moved after the last restore's backup, an unknown object is its only copy. Put lost files back "
-                + "or restore a later backup; to give them up, add --despite-lost-files.");
+                $"{problem} If it was moved after the last restore's backup, an unknown object is its only copy. Run put-back with "
+                + "all stores, or restore a later backup; to give them up, add --despite-lost-files.");
         }
     }
 
@@ -218,7 +234,7 @@ internal static class FilesVerb
         {
             "move" => $"move --to {given.GetValue(s_to)}",
             "forget" => $"forget {given.GetValue(s_store)}",
-            "put-back" => $"put-back {given.GetValue(s_backups)}",
+            "put-back" => $"put-back {given.GetValue(s_backups)}".TrimEnd(),
             "adopt" => "adopt",
             "prune" when given.GetValue(s_yes) => "prune",
             _ => null, // It has only read.

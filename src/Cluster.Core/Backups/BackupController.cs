@@ -6,7 +6,9 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Backups;
 
-/// <summary>Makes a backup whenever a time was due since the newest one. The folder is the record, so what was missed is made up for, once.</summary>
+/// <summary>
+/// Makes a backup whenever a time was due since the newest one. The folder is the record, so what was missed is made up for, once.
+/// </summary>
 internal sealed partial class BackupController(StoreAddress store, BackupOptions options, TimeProvider time)
 {
     public const string Name = "backup";
@@ -15,30 +17,31 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     private static readonly TimeSpan RetryMax = TimeSpan.FromMinutes(10);
 
     private readonly BackupShelf _shelf = new(options.Folder);
+    private readonly ScheduledPruning _pruning = new(store, new BackupShelf(options.Folder), options.Keep);
     private volatile string? _vanished;
     private volatile string? _sameDisk;
     private volatile string? _incomplete;
     private volatile string? _unreadable;
-    private volatile string? _spared;
     private Task<NextStep> _turn = Task.FromResult(NextStep.AfterPeriod);
 
     /// <summary>A backup that is made, while the older ones are not pruned or the database has not noted it.</summary>
     private Backup? _unsettled;
 
-    /// <summary>The folder of the backup that was the newest at the last pruning.</summary>
-    private string? _prunedAfter;
-
     /// <summary>Null to leave out the files that are outside the database.</summary>
     public FileContents? Files { get; init; }
 
     /// <summary>For the diagnostics. That backups have vanished is told until the node restarts: the next backup hides it.</summary>
-    public IEnumerable<string?> Warnings => [_incomplete, _unreadable, _spared, _vanished, _sameDisk];
+    public IEnumerable<string?> Warnings => [_incomplete, _unreadable, _pruning.Warning, _vanished, _sameDisk];
 
     public IController NewTerm(TaskRunner tasks, ILogger log) => new Term(this, tasks, log);
 
     private async Task RunAsync(TaskRunner tasks, ILogger log, CancellationToken stop)
     {
-        using var over = stop.Register(() => _incomplete = _unreadable = _spared = null);
+        using var over = stop.Register(() =>
+        {
+            _incomplete = _unreadable = null;
+            _pruning.EndWarning();
+        });
         var task = new BackgroundTask(Name, "No backup can be made or pruned in Cluster:Backup:Folder", LookEvery, StepAsync)
         {
             FirstAfter = TimeSpan.Zero,
@@ -69,10 +72,10 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         var wait = last is null ? TimeSpan.Zero : options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery;
         if (wait <= TimeSpan.Zero)
         {
-            if (last is not null && last.Folder != _prunedAfter && present.Count() > options.Keep)
-                await PruneSurplusAsync(last, log, stop).ConfigureAwait(false);
+            if (last is not null) await _pruning.MakeRoomAsync(last, present.Count(), log, stop).ConfigureAwait(false);
             var tally = new FileTally();
-            last = _unsettled = await Backup.MakeAsync(store, _shelf, now, stop, Files, tally).ConfigureAwait(false);
+            last = _unsettled = await new NewBackup(store, _shelf) { Files = Files, Tally = tally }.MakeAsync(now, stop)
+                .ConfigureAwait(false);
             Made(log, last.Folder);
             foreach (var note in ((string?[])[last.OtherSchemas, _shelf.OfOtherOrigins(last)]).OfType<string>()) Noted(log, note);
             foreach (var problem in tally.Problems) Lacks(log, problem);
@@ -92,46 +95,15 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     {
         if (Directory.Exists(made.Folder))
         {
-            await PruneAsync(made, log).ConfigureAwait(false);
+            await _pruning.PruneAsync(made, log).ConfigureAwait(false);
             await folder.NoteAsync(made).ConfigureAwait(false);
         }
 
         _unsettled = null;
     }
 
-    /// <summary>After a manual backup or a restart, the disk may have no room for one more. A failure must not stop that one.</summary>
-    private async Task PruneSurplusAsync(Backup newest, ILogger log, CancellationToken stop)
-    {
-        try
-        {
-            await newest.VerifyAsync(stop).ConfigureAwait(false);
-            await PruneAsync(newest, log).ConfigureAwait(false);
-        }
-        catch (Exception cause) when (cause is BackupException or IOException or UnauthorizedAccessException)
-        {
-            _prunedAfter = newest.Folder;
-            NotPruned(log, cause.Message);
-        }
-    }
-
-    private async Task PruneAsync(Backup newest, ILogger log)
-    {
-        var spared = await BackupPruning.KeepAsync(_shelf, options.Keep, newest, store).ConfigureAwait(false);
-        spared.RemoveAll(old => old.Files == 0);
-        foreach (var (old, files) in spared) Spared(log, old.Folder, files);
-        _spared = spared.Count == 0 ? null
-            : "A backup is kept beyond Cluster:Backup:Keep, because it may have the only copy of a file. The log names it.";
-        _prunedAfter = newest.Folder;
-    }
-
-    [LoggerMessage(1605, LogLevel.Warning, "No backup was pruned before the next one: {Reason}")]
-    private static partial void NotPruned(ILogger log, string reason);
-
     [LoggerMessage(1602, LogLevel.Warning, "The backup lacks a file: {Reason}")]
     private static partial void Lacks(ILogger log, string reason);
-
-    [LoggerMessage(1603, LogLevel.Information, "The backup {Folder} is kept, because no newer one has {Files} of its files.")]
-    private static partial void Spared(ILogger log, string folder, long files);
 
     [LoggerMessage(1604, LogLevel.Information, "Of the backups: {Note}")]
     private static partial void Noted(ILogger log, string note);

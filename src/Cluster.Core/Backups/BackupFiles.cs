@@ -47,7 +47,10 @@ internal sealed class BackupFiles(string folder)
     /// <summary>Why it has no sound copy of a file; null if it has one.</summary>
     public async Task<string?> ProblemOfAsync(StoredFile file, CancellationToken cancel) => HashFor(file) is { } hash
         ? await DamageOfAsync(PathOf(file.Id), hash, cancel).ConfigureAwait(false)
-        : $"The backup lacks the file {file.Id}.";
+        : File.Exists(PathOf(file.Id))
+            ? $"The backup's list lacks the hash of the file {file.Id}. To trust its copy, run in {folder}: "
+                + $"sha256sum {Files}/* > {IndexName}"
+            : $"The backup lacks the file {file.Id}.";
 
     /// <summary>
     /// Copies those that it lacks. Called before the database is copied, for files that are deleted afterwards, and again after it,

@@ -3,8 +3,10 @@ using ActorCluster.Files;
 
 namespace ActorCluster.Backups;
 
-/// <summary>Gives the files that are lost or damaged a new content from backups or former copies. Nodes may run meanwhile.</summary>
-/// <remarks>It starts from the files that the database has, so it never brings back one that was deleted or erased.</remarks>
+/// <summary>Gives the files that are lost or damaged a new content from backups, former copies or unknown objects.</summary>
+/// <remarks>
+/// It starts from the files that the database has, so it never brings back one that was deleted or erased. Nodes may run meanwhile.
+/// </remarks>
 /// <param name="contents">Of the database.</param>
 /// <param name="backups">Searched in this order.</param>
 /// <param name="tally">Counts the files that are back, and as skipped those of which no backup has a sound copy.</param>
@@ -35,6 +37,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromFolderAsync(backup, cancel).ConfigureAwait(false);
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromDatabaseAsync(backup, cancel).ConfigureAwait(false);
         foreach (var file in StillLost) await FromFormerCopyAsync(file, cancel).ConfigureAwait(false);
+        foreach (var store in contents.Stores.Others) await FromUnknownObjectsAsync(store, cancel).ConfigureAwait(false);
         foreach (var (_, why) in _lost.Values) tally.Skip(why);
     }
 
@@ -89,19 +92,67 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     {
         foreach (var (store, key) in await new FileInventory(contents).FormerCopiesAsync(file).ConfigureAwait(false))
         {
-            try
+            if (_lost.ContainsKey(file.Id)) await FromObjectAsync(file, store, key, cancel).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>A store that was forgotten has such objects, and so has one whose files were moved after a restore's backup.</summary>
+    private async Task FromUnknownObjectsAsync(GuardedFileStore store, CancellationToken cancel)
+    {
+        var wanted = StillLost.Where(file => _known.Of(file) is not null).ToList();
+        if (wanted.Count == 0) return;
+        var (byHash, longest) = (wanted.ToLookup(_known.Of), wanted.Max(file => file.Bytes));
+        try
+        {
+            await foreach (var key in contents.Strays.WithoutRowAsync(store, cancel).ConfigureAwait(false))
             {
-                var copy = await contents.Stores.Named(store).OpenAsync(key, 0, file.Bytes, cancel).ConfigureAwait(false);
-                if (copy is null) continue;
-                await using var content = new DownloadStream(copy, file.Bytes, store, _known.Of(file) ?? "");
-                await PutBackAsync(file, content, cancel).ConfigureAwait(false);
-                return;
-            }
-            catch (Exception cause) when (cause is DownloadException || (cause is HostException host && SweepFailures.IsOfStore(host)))
-            {
-                _lost[file.Id] = (file, $"{_lost[file.Id].Why} Its former copy was of no use: {cause.Message}");
+                var same = byHash[await HashOfAsync(store, key, longest, cancel).ConfigureAwait(false)];
+                foreach (var file in same.Where(file => _lost.ContainsKey(file.Id)))
+                    await FromObjectAsync(file, store.Name, key, cancel).ConfigureAwait(false);
+                if (_lost.Count == 0) return;
             }
         }
+        catch (HostException cause) when (cause.FileStore is not null)
+        {
+            foreach (var file in wanted) Note(file, $"Unknown objects were not searched for it: {cause.Message}");
+        }
+    }
+
+    /// <summary>Of its first bytes, up to that length. Null for an object that is gone or cannot be read, which is of no use.</summary>
+    private static async Task<string?> HashOfAsync(GuardedFileStore store, string key, long length, CancellationToken cancel)
+    {
+        try
+        {
+            await using var content = await store.OpenAsync(key, 0, length, cancel).ConfigureAwait(false);
+            if (content is null) return null;
+            await using var hashed = new HashingStream(content);
+            await using var part = new DownloadStream(hashed, length, store.Name) { MayEndEarly = true };
+            await part.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel).ConfigureAwait(false);
+            return hashed.Sha256;
+        }
+        catch (Exception cause) when (cause is DownloadException or HostException { IsOfOneObject: true })
+        {
+            return null;
+        }
+    }
+
+    private async Task FromObjectAsync(StoredFile file, string store, string key, CancellationToken cancel)
+    {
+        try
+        {
+            if (await contents.Stores.Named(store).OpenAsync(key, 0, file.Bytes, cancel).ConfigureAwait(false) is not { } copy) return;
+            await using var content = new DownloadStream(copy, file.Bytes, store, _known.Of(file) ?? "");
+            await PutBackAsync(file, content, cancel).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is DownloadException or HostException { FileStore: not null })
+        {
+            Note(file, $"Its copy in the store '{store}' was of no use: {cause.Message}");
+        }
+    }
+
+    private void Note(StoredFile file, string further)
+    {
+        if (_lost.TryGetValue(file.Id, out var lost)) _lost[file.Id] = (file, $"{lost.Why} {further}");
     }
 
     private async Task PutBackAsync(StoredFile file, Stream content, CancellationToken cancel)

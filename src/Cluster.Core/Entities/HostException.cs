@@ -43,8 +43,18 @@ internal sealed class HostException(HostFailure kind, string message, Exception?
 {
     public HostFailure Kind { get; } = kind;
 
+    /// <summary>The name of the file store that has failed; null for any other failure, also of the database.</summary>
+    public string? FileStore { get; private init; }
+
     /// <summary>A file store has failed at one object, and works otherwise.</summary>
-    public bool IsOfOneObject { get; init; }
+    public bool IsOfOneObject { get; private init; }
+
+    /// <summary>The message without the paths, keys and commands that are for the operator.</summary>
+    public string ForClients =>
+        FileStore is null ? Message : $"The file store '{FileStore}' is unavailable. The server's diagnostics have the cause.";
+
+    public static HostException OfFileStore(string store, string message, bool isOfOneObject = false) =>
+        new(HostFailure.StoreUnavailable, message) { FileStore = store, IsOfOneObject = isOfOneObject };
 
     /// <summary>For an error of the database: final where a retry cannot help.</summary>
     public static HostException OfStore(Exception cause) => StoreErrors.Permanent(cause) is { } why

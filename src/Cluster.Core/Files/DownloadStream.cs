@@ -26,6 +26,9 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
     private readonly HashingStream? _hashed = sha256.Length > 0 ? new(source) : null;
     private long _left = length;
 
+    /// <summary>For an object of unknown length.</summary>
+    public bool MayEndEarly { get; init; }
+
     /// <exception cref="DownloadException">The store has failed, or has fewer or other bytes.</exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
@@ -50,6 +53,7 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
             return read;
         }
 
+        if (read == 0 && MayEndEarly) return 0;
         lost?.Invoke();
         throw read == 0
             ? new DownloadException($"The file store '{store}' lacks the last {_left} bytes of the file.")

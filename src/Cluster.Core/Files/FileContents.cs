@@ -14,6 +14,8 @@ internal sealed class FileContents : IDisposable
     /// <summary>No write takes longer, so an older pending object is abandoned.</summary>
     public static readonly TimeSpan WriteMax = TimeSpan.FromHours(20);
 
+    public const string GivenUp = "The file was given up while it was being stored. Send it again.";
+
     public FileContents(StoreAddress store)
     {
         Tables = new FileTables(store);
@@ -81,10 +83,10 @@ internal sealed class FileContents : IDisposable
         if (!await ExistsAsync(file).ConfigureAwait(false)) await target.DeleteAsync(file, cancel).ConfigureAwait(false);
     }
 
-    /// <summary>
+    /// <returns>
     /// A part of a file's content; null if it is gone. The stream throws <see cref="DownloadException"/> if it is cut short, or if
     /// it is the whole file and that is damaged.
-    /// </summary>
+    /// </returns>
     public async Task<ForwardStream?> OpenAsync(string file, long offset, long length, CancellationToken cancel)
     {
         if (await LocateAsync(file).ConfigureAwait(false) is not [var (key, stored), ..]) return null;
@@ -97,25 +99,6 @@ internal sealed class FileContents : IDisposable
 
         if (await ExistsAsync(file).ConfigureAwait(false)) Lost.Add(stored);
         return null;
-    }
-
-    /// <summary>
-    /// The same for a user. A file that was found damaged is read from its start, so that resuming its download does not complete it.
-    /// </summary>
-    public async Task<Stream?> DownloadAsync(string file, long offset, long length, CancellationToken cancel)
-    {
-        if (!Lost.Has(file)) return await OpenAsync(file, offset, length, cancel).ConfigureAwait(false);
-        if (await OpenAsync(file, 0, offset + length, cancel).ConfigureAwait(false) is not { } content) return null;
-        try
-        {
-            await content.SkipAsync(offset, cancel).ConfigureAwait(false);
-            return content;
-        }
-        catch
-        {
-            await content.DisposeAsync().ConfigureAwait(false);
-            throw;
-        }
     }
 
     /// <summary>Passes a file's content to a reader, for work that must go on after one bad file.</summary>
@@ -205,8 +188,7 @@ internal sealed class FileContents : IDisposable
             $"SELECT 1 FROM {Tables.Objects} WHERE id = @id AND state = {ObjectState.Current}",
             _ => true, ("id", id)).ConfigureAwait(false);
         if (!await ExistsAsync(file).ConfigureAwait(false)) await Sweeper.SweepFileAsync(file).ConfigureAwait(false);
-        else if (stored is [])
-            throw new HostException(HostFailure.StoreUnavailable, "The file was given up while it was being stored. Send it again.");
+        else if (stored is []) throw new HostException(HostFailure.StoreUnavailable, GivenUp);
     }
 
     /// <summary>The condition for the pending object <c>@id</c>, while the sweeper leaves it alone.</summary>

@@ -46,7 +46,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
 
     /// <exception cref="HostException">This process has no such store.</exception>
     public IFileStore Named(string name) =>
-        Find(name) ?? throw new HostException(HostFailure.StoreUnavailable, $"The file store '{name}' is not configured here; {Advice}");
+        Find(name) ?? throw HostException.OfFileStore(name, $"The file store '{name}' is not configured here; {Advice}");
 
     /// <summary>The same for a store that the database names, and that may be gone.</summary>
     /// <inheritdoc cref="Named" path="/exception" />
@@ -54,7 +54,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     {
         if (Find(name) is { } store) return store;
         WasAskedForUnknown = true;
-        throw new HostException(HostFailure.StoreUnavailable, FaultOf(name)!);
+        throw HostException.OfFileStore(name, FaultOf(name)!);
     }
 
     /// <summary>Null if this process has a store that the database names.</summary>

@@ -99,7 +99,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
                 await stores.Named(found.Store).DeleteAsync(found.Id, stop).ConfigureAwait(false);
                 if (!found.MayStillBeWritten) await ForgetAsync(found.Id).ConfigureAwait(false);
             }
-            catch (HostException cause) when (SweepFailures.IsOfStore(cause))
+            catch (HostException cause) when (cause.FileStore is not null)
             {
                 failures.Add(found.Store, cause);
             }
@@ -116,7 +116,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         {
             return !failures.Has(file.Store) && await contents.CompareAsync(file, stop).ConfigureAwait(false) is null;
         }
-        catch (HostException cause) when (SweepFailures.IsOfStore(cause))
+        catch (HostException cause) when (cause.FileStore is not null)
         {
             failures.Add(file.Store, cause);
             return false;

@@ -46,7 +46,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         }
         catch (Exception cause) when (cause is not HostException)
         {
-            throw new HostException(HostFailure.StoreUnavailable, _probeFault = Describe("cannot be used", cause));
+            throw HostException.OfFileStore(Name, _probeFault = Describe("cannot be used", cause));
         }
     }
 
@@ -144,7 +144,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             if (isOfOneObject) await ProbeAsync().ConfigureAwait(false);
             var text = Describe(isOfOneObject ? $"cannot {onOneObject} the object {key}" : "cannot be used", cause);
             _fault = new Fault(text, Stopwatch.GetTimestamp(), IsSilence(cause), (onOneObject, key));
-            throw new HostException(HostFailure.StoreUnavailable, text) { IsOfOneObject = isOfOneObject };
+            throw HostException.OfFileStore(Name, text, isOfOneObject);
         }
     }
 

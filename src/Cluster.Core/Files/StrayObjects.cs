@@ -23,8 +23,8 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         if (tables.Store.IsPostgres
             && await tables.ReadAsync("SELECT pg_is_in_recovery()", row => row.GetBoolean(0)).ConfigureAwait(false) is [true])
         {
-            throw new HostException(
-                HostFailure.StoreUnavailable,
+            throw HostException.OfFileStore(
+                store.Name,
                 "This server is a standby and may lack the newest files, so it cannot tell which objects are unknown. Name the primary.");
         }
 
@@ -45,6 +45,10 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         await using var keys = UnlessAsync(store, isOwn, values, cancel).GetAsyncEnumerator(cancel);
         return await keys.MoveNextAsync().ConfigureAwait(false);
     }
+
+    /// <summary>The keys that have no row at all, whoever has written them. It needs no marker.</summary>
+    public IAsyncEnumerable<string> WithoutRowAsync(GuardedFileStore store, CancellationToken cancel) =>
+        UnlessAsync(store, "TRUE", [], cancel);
 
     /// <summary>
     /// A warning for a store that has strays; else null. It lists the store again after a day, once they are gone, and once the store
@@ -89,7 +93,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
             {
                 if (await WarningAsync(store, cancel).ConfigureAwait(false) is { } warning) remains.Add(warning);
             }
-            catch (HostException cause) when (cause.InnerException is null)
+            catch (HostException cause) when (cause.FileStore is not null)
             {
                 remains.Add($"Objects that the database does not know were not looked for. {cause.Message}");
             }

@@ -6,17 +6,15 @@ namespace ActorCluster.Files;
 internal sealed class SweepFailures
 {
     private readonly Dictionary<string, HostException> _stores = [];
-    private readonly FileTally _objects = new();
-
-    /// <summary>False for a failure of the database, which ends the sweep.</summary>
-    public static bool IsOfStore(HostException cause) => cause.InnerException is null;
+    private (string Store, string Message)? _firstOfObject;
+    private long _objects;
 
     public bool Has(string store) => _stores.ContainsKey(store);
 
     public void Add(string store, HostException cause)
     {
-        if (cause.IsOfOneObject) _objects.Skip(cause.Message);
-        else _stores[store] = cause;
+        if (!cause.IsOfOneObject) _stores[store] = cause;
+        else if (_objects++ == 0) _firstOfObject = (store, cause.Message);
     }
 
     /// <exception cref="HostException">Something has failed.</exception>
@@ -26,14 +24,10 @@ internal sealed class SweepFailures
         {
             var (store, failure) = _stores.First();
             var hasAdvice = failure.Message.Contains("files forget", StringComparison.Ordinal);
-            throw new HostException(
-                HostFailure.StoreUnavailable, hasAdvice ? failure.Message : $"{failure.Message} {FileStores.ForgetAdvice(store)}");
+            throw HostException.OfFileStore(store, hasAdvice ? failure.Message : $"{failure.Message} {FileStores.ForgetAdvice(store)}");
         }
 
-        if (_objects.Problems is not [var first, ..]) return;
-        throw new HostException(HostFailure.StoreUnavailable, $"{_objects.Skipped} deleted files are left. {first}")
-        {
-            IsOfOneObject = true,
-        };
+        if (_firstOfObject is { } first)
+            throw HostException.OfFileStore(first.Store, $"{_objects} deleted files are left. {first.Message}", isOfOneObject: true);
     }
 }

@@ -36,7 +36,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     public long BytesMax => Contents.Stores.Options.BytesMax;
 
-    /// <summary>Contents are known to be left, so the next <see cref="TidyAsync(CancellationToken)"/> should come soon. It reports what fails.</summary>
+    /// <summary>Contents are known to be left, so the next tidying should come soon. That reports what fails.</summary>
     public bool NeedsTidying { get => _needsTidying; set => _needsTidying = value; }
 
     private FileTables Tables => Contents.Tables;
@@ -64,6 +64,8 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         var hash = await Contents.AddAsync(file.Id, content, file.Bytes, cancel).ConfigureAwait(false);
         await Tables.WriteAsync([new($"UPDATE {_files} SET message = 0 WHERE id = @id AND message = -1", ("id", file.Id)), hash])
             .ConfigureAwait(false);
+        if (!await Contents.ExistsAsync(file.Id).ConfigureAwait(false)) // An erasure has overtaken it.
+            throw new HostException(HostFailure.StoreUnavailable, FileContents.GivenUp);
     }
 
     public Task DropAsync(string id) => DropAsync(id, "TRUE");
@@ -78,7 +80,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         : null;
 
     public Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel) =>
-        Contents.DownloadAsync(id, offset, length, cancel);
+        new FileDownloads(Contents).OpenAsync(id, offset, length, cancel);
 
     /// <inheritdoc cref="IRoomFiles.WaitingAsync" />
     /// <exception cref="DbException">The database is unavailable.</exception>
@@ -107,7 +109,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     public StoreStatement Delete(string room, long seq) =>
         new($"DELETE FROM {_files} WHERE room = @room AND message = @seq", ("room", RoomJournal.IdOf(room)), ("seq", seq));
 
-    /// <summary>Removes their contents. It need not be awaited, and never fails: it leaves the rest to <see cref="TidyAsync(CancellationToken)"/>.</summary>
+    /// <summary>Removes their contents. It need not be awaited, and never fails: it leaves the rest to the next tidying.</summary>
     public async Task DropAsync(IReadOnlyList<RoomFile> files)
     {
         // The rows that an erasure has withdrawn stay until it has deleted their contents.
@@ -151,7 +153,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         {
             await TidyAsync(withFormerCopies: false, stop).ConfigureAwait(false);
         }
-        catch (HostException cause) when (cause.InnerException is null) // A store has failed, not the database.
+        catch (HostException cause) when (cause.FileStore is not null)
         {
             NeedsTidying = true;
             remains.Add($"Files that somebody deleted earlier may be the user's, and nodes keep trying to remove them. {cause.Message}");

@@ -18,7 +18,7 @@ internal static class Failures
     /// <param name="isStoreAway">Clients then come back within a second of its return, and not all at the same moment.</param>
     public static Rejection? Of(Exception cause, bool isStoreAway = false) => cause switch
     {
-        HostException failure => new(CodeOf(failure.Kind), failure.Message) { RetryAfterMs = PauseOf(failure, isStoreAway) },
+        HostException failure => new(CodeOf(failure.Kind), failure.ForClients) { RetryAfterMs = PauseOf(failure, isStoreAway) },
         InvalidDataException => Unavailable(cause.Message), // Another node may run the newer release that wrote the event.
         _ => null,
     };

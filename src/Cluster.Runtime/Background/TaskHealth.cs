@@ -136,7 +136,7 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     private static string ReasonOf(Exception cause) => StoreErrors.DriverErrorIn(cause) switch
     {
         DbException driver => $"{StoreErrors.Describe(driver)}.",
-        _ when cause is IOException or UnauthorizedAccessException or TimeoutException => StoreErrors.WithCauses(cause),
+        _ when cause is IOException or UnauthorizedAccessException or TimeoutException => $"{StoreErrors.WithCauses(cause).TrimEnd('.')}.",
         _ when cause.GetType().Namespace?.StartsWith(nameof(ActorCluster), StringComparison.Ordinal) == true => cause.Message,
         _ => $"{cause.GetType().Name}. The node's log has the details.",
     };

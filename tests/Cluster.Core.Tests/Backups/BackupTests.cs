@@ -92,7 +92,7 @@ public sealed class BackupTests(ITestOutputHelper output)
         var store = ann.Node.Store;
         await ann.StopAsync();
         foreach (var days in (int[])[-3, -2])
-            await Backup.MakeAsync(store, new BackupShelf(folder), DateTimeOffset.UtcNow.AddDays(days), default);
+            await new NewBackup(store, new BackupShelf(folder)).MakeAsync(DateTimeOffset.UtcNow.AddDays(days), default);
         var atBegin = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
         FaultPoints.Inject(point =>
         {

@@ -143,7 +143,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
 
         Assert.Equal(2, await site.CountAsync("ac_file_part"));
         await site.WarnsAsync("check --contents");
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
         await site.ExpectAsync(file.Id, 300_000);
     }
 

@@ -191,7 +191,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     public async Task A_backup_of_a_clock_that_was_far_ahead_is_named_and_displaces_none()
     {
         var site = await NewSite().StartAsync();
-        var ahead = await Backup.MakeAsync(site.Address, new BackupShelf(site.Backups), DateTimeOffset.UtcNow.AddYears(9), default);
+        var ahead = await new NewBackup(site.Address, new BackupShelf(site.Backups)).MakeAsync(DateTimeOffset.UtcNow.AddYears(9), default);
         await site.RunAsync("backup", site.Backups);
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "2"], 0, $"{ahead.Folder} is dated in the future");

@@ -36,7 +36,7 @@ public sealed class PasswordFileTests(PostgresServer server, ITestOutputHelper o
         var once = Guid.NewGuid();
         await TestNet.AnswerAsync(() => ann.Rooms.SayAsync("raku", "eve", "hello", once));
         Assert.Equal("hello", (await TestNet.AnswerAsync(() => ann.Rooms.HistoryAsync("raku")))[^1].Text);
-        await Backup.MakeAsync(ann.Node.Store, new BackupShelf(Path.Combine(net.Folder, "backups")), DateTimeOffset.UtcNow, default);
+        await new NewBackup(ann.Node.Store, new BackupShelf(Path.Combine(net.Folder, "backups"))).MakeAsync(DateTimeOffset.UtcNow, default);
         Assert.Equal(1, ann.Lives);
         Assert.DoesNotContain(net.Notes, note => note.Contains("S3cr3t", StringComparison.Ordinal));
     }

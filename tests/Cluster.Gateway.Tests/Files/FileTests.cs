@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorCluster.Entities;
 using ActorCluster.Files;
 using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
@@ -21,6 +22,14 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
     private readonly string _private = $"\"private\":\"{Guid.NewGuid():N}\"";
     private readonly string _ann = $"ann-{Guid.NewGuid():N}";
     private readonly string _bob = $"bob-{Guid.NewGuid():N}";
+
+    [Fact]
+    public void No_transport_tells_a_client_the_path_of_a_store_that_fails()
+    {
+        var failure = HostException.OfFileStore("folder", "/mnt/chat does not exist.");
+
+        Assert.All([FileRefusal.Of(failure).Message, Failures.Of(failure)!.Message], told => Assert.Equal(failure.ForClients, told));
+    }
 
     [Fact]
     public async Task A_file_goes_with_one_message_and_whoever_is_in_the_room_gets_it_whole()

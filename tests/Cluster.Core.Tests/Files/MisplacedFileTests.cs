@@ -1,0 +1,114 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Common;
+using ActorCluster.Entities;
+using ActorCluster.Files;
+using ActorCluster.Rooms;
+using ActorCluster.Users;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Files;
+
+/// <summary>Files whose content exists, but not where the database says.</summary>
+public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(output)
+{
+    [Fact]
+    public async Task The_files_of_a_store_that_was_forgotten_by_mistake_are_found_by_their_hashes()
+    {
+        var site = await NewSite().StartAsync();
+        var (first, twin, large) = (await site.SendAsync(5), await site.SendAsync(5), await site.SendAsync(300_000));
+        var deleted = await site.SendAsync(7);
+        await site.ExpectToolAsync(["files", "forget", "folder", "--yes"], 0, "The store still answers", "put-back");
+        await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await site.SendAsync(6);
+
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 3 files");
+
+        await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 4 files");
+        await site.ExpectAsync(first.Id, 5);
+        await site.ExpectAsync(twin.Id, 5);
+        await site.ExpectAsync(large.Id, 300_000);
+    }
+
+    [Fact]
+    public async Task An_unknown_object_with_another_content_is_not_put_back()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
+        await site.RunAsync("files", "forget", "folder", "--yes");
+
+        await site.ExpectToolAsync(["files", "put-back"], 1, "put back: 0 files", file.Id);
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], ExitCodes.Refused, "has no backup");
+    }
+
+    [Theory]
+    [InlineData("database", "move", "--to", "folder")]
+    [InlineData("folder", "put-back")]
+    public async Task Users_get_a_file_that_the_tool_has_written_to_an_old_copy_of_the_folder(string store, params string[] words)
+    {
+        FileStoreOptions options = null!;
+        var site = await NewSite(store, given => options = given).StartAsync();
+        await site.MarkedAsync();
+        var marker = Directory.GetFiles(Path.Combine(Share, "ma")).Single();
+        var file = await site.SendAsync(300_000);
+        await site.BackUpAsync();
+        Elsewhere(options);
+        File.Copy(marker, Path.Combine(Directory.CreateDirectory(Path.Combine(options.Folder, "ma")).FullName, Path.GetFileName(marker)));
+
+        await site.RunAsync(["files", .. words, .. words is ["put-back"] ? (string[])[site.Backups] : []]);
+
+        await site.ExpectAsync(file.Id, 300_000);
+        await site.WarnsAsync("has lost the content of a file");
+        await site.TidyLaterAsync();
+        await using (var rest = await site.Rooms.OpenFileAsync("lobby", file.Id, 299_999))
+            Assert.Equal(FileSite.Content(300_000)[^1], rest!.ReadByte());
+        options.Folder = Share;
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await site.RunAsync("check", "--contents");
+    }
+
+    [Fact]
+    public async Task A_client_learns_which_store_fails_and_neither_its_path_nor_a_command()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        Directory.Delete(Share, recursive: true);
+
+        var failure = await Assert.ThrowsAsync<HostException>(() => site.Node.Get<IRoomFiles>().OpenAsync(file.Id, 0, 5, default));
+
+        Assert.Contains("files forget", failure.Message, StringComparison.Ordinal);
+        Assert.Equal("The file store 'folder' is unavailable. The server's diagnostics have the cause.", failure.ForClients);
+    }
+
+    [Fact]
+    public async Task A_restore_says_how_to_use_the_copies_of_a_backup_whose_list_is_gone()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        await site.AskAsync("DELETE FROM ac_file_hash");
+        var backup = await site.BackUpAsync();
+        File.Delete(Path.Combine(backup, "files.sha256"));
+
+        await NewSite(change: Elsewhere).ExpectToolAsync(["restore", backup], 1, "sha256sum files/* > files.sha256");
+    }
+
+    [Theory]
+    [InlineData("folder")]
+    [InlineData("database")]
+    public async Task An_upload_that_an_erasure_overtakes_is_not_acknowledged(string store)
+    {
+        var site = await NewSite(store).StartAsync();
+        await site.SendAsync(5);
+        var pipe = new System.IO.Pipelines.Pipe();
+        var upload = site.Rooms.UploadFromAsync("lobby", "ann", "late.pdf", pipe.Reader.AsStream(), 2_000);
+        await pipe.Writer.WriteAsync(new byte[1_000]);
+        await TestCluster.UntilAsync("the upload has begun", () => site.CountAsync("ac_file"), count => count == 2);
+        await site.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience);
+
+        await pipe.Writer.WriteAsync(new byte[1_000]);
+        await pipe.Writer.CompleteAsync();
+
+        await Assert.ThrowsAsync<ChatRoomException>(() => upload);
+        Assert.Equal((0, 0), (await site.CountAsync("ac_file"), await site.CountAsync("ac_file_part")));
+    }
+}
