@@ -92,7 +92,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     {
         foreach (var (store, key) in await new FileInventory(contents).FormerCopiesAsync(file).ConfigureAwait(false))
         {
-            if (_lost.ContainsKey(file.Id)) await FromObjectAsync(file, store, key, cancel).ConfigureAwait(false);
+            if (_lost.ContainsKey(file.Id)) await FromObjectAsync(file, store, key, null, cancel).ConfigureAwait(false);
         }
     }
 
@@ -108,7 +108,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             {
                 var same = byHash[await HashOfAsync(store, key, longest, cancel).ConfigureAwait(false)];
                 foreach (var file in same.Where(file => _lost.ContainsKey(file.Id)))
-                    await FromObjectAsync(file, store.Name, key, cancel).ConfigureAwait(false);
+                    await FromObjectAsync(file, store.Name, key, store, cancel).ConfigureAwait(false);
                 if (_lost.Count == 0) return;
             }
         }
@@ -136,13 +136,13 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         }
     }
 
-    private async Task FromObjectAsync(StoredFile file, string store, string key, CancellationToken cancel)
+    private async Task FromObjectAsync(StoredFile file, string store, string key, IFileStore? target, CancellationToken cancel)
     {
         try
         {
             if (await contents.Stores.Named(store).OpenAsync(key, 0, file.Bytes, cancel).ConfigureAwait(false) is not { } copy) return;
             await using var content = new DownloadStream(copy, file.Bytes, store, _known.Of(file) ?? "");
-            await PutBackAsync(file, content, cancel).ConfigureAwait(false);
+            await PutBackAsync(file, content, cancel, target).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is DownloadException or HostException { FileStore: not null })
         {
@@ -155,10 +155,10 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         if (_lost.TryGetValue(file.Id, out var lost)) _lost[file.Id] = (file, $"{lost.Why} {further}");
     }
 
-    private async Task PutBackAsync(StoredFile file, Stream content, CancellationToken cancel)
+    private async Task PutBackAsync(StoredFile file, Stream content, CancellationToken cancel, IFileStore? target = null)
     {
         // The files of a store that was forgotten count as those of the database.
-        var target = file.Store == DatabaseFileStore.Called ? contents.Stores.Preferred : contents.Stores.Named(file.Store);
+        target ??= file.Store == DatabaseFileStore.Called ? contents.Stores.Preferred : contents.Stores.Named(file.Store);
         await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
         _lost.Remove(file.Id);
         if (await contents.ExistsAsync(file.Id).ConfigureAwait(false)) tally.Count(file.Bytes);

@@ -50,7 +50,8 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// <summary>Counts the files that neither the backup nor an adopted store has as skipped.</summary>
     public async Task RunAsync(FileTally tally, CancellationToken cancel)
     {
-        if (backup.Manifest.Format < Manifest.WithFileStores) return;
+        var hasOwners = backup.Manifest.Rows.GetValueOrDefault(FileTables.OwnersName) > 0;
+        if (backup.Manifest.Format < Manifest.WithFileStores && !(adopts && hasOwners)) return;
         if (adopts)
         {
             await ExpectOriginalStoresAsync().ConfigureAwait(false);
@@ -67,6 +68,8 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         await contents.Owners.UnsealAsync().ConfigureAwait(false);
         var use = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
         Borrowed = use.Sum(store => store.Borrowed);
+        UnneededStoreFault ??= use.Where(store => store.Files == 0).Select(store => contents.Stores.FaultOf(store.Store))
+            .FirstOrDefault(fault => fault is not null);
         HasFilesInDatabase &= use.Exists(store => store is { Store: DatabaseFileStore.Called, Files: > 0 });
     }
 
@@ -112,7 +115,8 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     private async Task ExpectOriginalStoresAsync()
     {
         var use = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
-        foreach (var store in use.Select(used => contents.Stores.Named(used.Store)).OfType<GuardedFileStore>())
+        var needed = use.Where(used => used.Files > 0).Select(used => contents.Stores.Named(used.Store));
+        foreach (var store in needed.OfType<GuardedFileStore>())
         {
             if (await store.HasMarkerAsync().ConfigureAwait(false)) continue;
             throw new BackupException(

@@ -9,7 +9,6 @@ namespace ActorCluster.Files;
 internal sealed class FilesFeature(
     NodeState node, FileContents contents, FileStoreOptions options, IReadOnlyList<string> secrets) : NodeFeature
 {
-    private static readonly TimeSpan s_lookEvery = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_countEvery = TimeSpan.FromHours(1);
 
     private volatile string?[] _census = [];
@@ -32,14 +31,15 @@ internal sealed class FilesFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        context.Run(new("file-stores", "The file stores are not watched", s_lookEvery, WatchAsync)
+        var every = node.Times.FileStoreInterval;
+        context.Run(new("file-stores", "The file stores are not watched", every, WatchAsync)
         {
             StepMax = TimeSpan.FromHours(1),
             FirstAfter = TimeSpan.Zero,
             Clock = node.Clock,
         });
         if (contents.Stores.Others.Count == 0) return;
-        context.Run(new("file-census", "Objects that the database does not know are not found", s_lookEvery, TakeCensusAsync)
+        context.Run(new("file-census", "Objects that the database does not know are not found", every, TakeCensusAsync)
         {
             IsHere = TakesCensus,
             StepMax = TimeSpan.FromHours(1),

@@ -44,6 +44,9 @@ internal sealed record NodeTimes
     /// <summary>The time between two runs of the diagnostics.</summary>
     public TimeSpan DiagnosticsInterval { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>How often a node checks its file stores, and the files that it has found lost.</summary>
+    public TimeSpan FileStoreInterval { get; init; } = TimeSpan.FromSeconds(30);
+
     /// <summary>A background task that has failed for this time is a finding.</summary>
     public TimeSpan TaskFailureLasts { get; init; } = TimeSpan.FromSeconds(15);
 

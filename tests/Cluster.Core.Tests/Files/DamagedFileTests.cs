@@ -55,7 +55,9 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task The_warning_ends_with_the_repair_also_on_a_node_without_another_store()
     {
-        var site = await NewSite("database", options => options.Folder = "").StartAsync();
+        var site = NewSite("database", options => options.Folder = "");
+        site.StoreInterval = TimeSpan.FromSeconds(1);
+        await site.StartAsync();
         var file = await site.SendAsync(5);
         await site.BackUpAsync();
         await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");

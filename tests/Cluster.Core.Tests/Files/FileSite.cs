@@ -23,7 +23,12 @@ internal sealed class FileSite : IAsyncDisposable
         _options = options;
         _cluster = new TestCluster(output)
         {
-            Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(1), TaskFailureLasts = TimeSpan.Zero },
+            Times = times => times with
+            {
+                DiagnosticsInterval = TimeSpan.FromSeconds(1),
+                TaskFailureLasts = TimeSpan.Zero,
+                FileStoreInterval = StoreInterval ?? times.FileStoreInterval,
+            },
             Services = (_, services) => services.AddS3FileStore(),
             Settings = (_, node) =>
             {
@@ -41,6 +46,9 @@ internal sealed class FileSite : IAsyncDisposable
 
     /// <summary>Read when a node starts.</summary>
     public BackupOptions Schedule { get; } = new();
+
+    /// <summary>Read when a node starts.</summary>
+    public TimeSpan? StoreInterval { get; set; }
 
     public string Database { get; }
 

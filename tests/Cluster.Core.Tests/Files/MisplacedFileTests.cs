@@ -14,15 +14,18 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task The_files_of_a_store_that_was_forgotten_by_mistake_are_found_by_their_hashes()
     {
-        var site = await NewSite().StartAsync();
+        FileStoreOptions options = null!;
+        var site = await NewSite(change: given => options = given).StartAsync();
         var (first, twin, large) = (await site.SendAsync(5), await site.SendAsync(5), await site.SendAsync(300_000));
         var deleted = await site.SendAsync(7);
         await site.ExpectToolAsync(["files", "forget", "folder", "--yes"], 0, "The store still answers", "put-back");
         await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
         await site.SendAsync(6);
+        options.Store = "database"; // The tool's default.
 
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 3 files");
 
+        Assert.Equal(0, await site.CountAsync("ac_file_part"));
         await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 4 files");
         await site.ExpectAsync(first.Id, 5);
         await site.ExpectAsync(twin.Id, 5);
@@ -65,6 +68,40 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         options.Folder = Share;
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
         await site.RunAsync("check", "--contents");
+    }
+
+    [Fact]
+    public async Task An_adopting_restore_names_a_former_store_that_it_lacks_also_in_its_second_run()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        await site.AskAsync(
+            $"INSERT INTO ac_file_object SELECT '{new string('0', 32)}', file, 's3', 'replaced', owner, at FROM ac_file_object");
+        var backup = await site.BackUpAsync();
+        await site.Node.StopAsync();
+        var restored = NewSite();
+        await Task.Run(async () =>
+        {
+            FaultPoints.Inject(point => point.Subject.Contains("SET at = 0", StringComparison.Ordinal) ? new IOException("Cut.") : null);
+            await restored.ExpectToolAsync(["restore", backup, "--adopt"], 1, "Run restore again");
+        });
+
+        await restored.ExpectToolAsync(["restore", backup, "--adopt"], 0, "files forget s3");
+    }
+
+    [Fact]
+    public async Task A_restore_adopts_a_store_also_from_a_backup_before_its_first_object()
+    {
+        var site = await NewSite().StartAsync();
+        await site.MarkedAsync();
+        var backup = await site.BackUpAsync();
+        await site.SendAsync(5);
+        await site.Node.StopAsync();
+        var restored = NewSite();
+
+        await restored.RunAsync("restore", backup, "--adopt");
+
+        await restored.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1 files");
     }
 
     [Fact]
