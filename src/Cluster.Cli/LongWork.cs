@@ -72,6 +72,7 @@ internal sealed class LongWork(ParseResult given, FileTally tally, string nextSt
             PosixSignalRegistration.Create(signal, context => context.Cancel = signalled.TrySetResult(exitCode));
     }
 
-    private string Progress =>
-        tally.Total == 0 ? tally.Stage : $"{tally.Stage}: {tally.Files:N0} of {tally.Total:N0} files, {ByteSize.Describe(tally.Bytes)}";
+    /// <summary>Files come and go meanwhile, so the total may be overtaken.</summary>
+    private string Progress => tally.Total == 0 ? tally.Stage
+        : $"{tally.Stage}: {tally.Files:N0} of {Math.Max(tally.Total, tally.Files):N0} files, {ByteSize.Describe(tally.Bytes)}";
 }

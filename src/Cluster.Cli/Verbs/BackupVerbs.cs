@@ -47,7 +47,7 @@ internal static class BackupVerbs
         using var files = given.GetValue(WithoutFiles) ? null : FileOption.Open(given, store);
         var tally = new FileTally();
         Backup? made = null;
-        List<(Backup Backup, long Files)> spared = [];
+        List<SparedBackup> spared = [];
         await new LongWork(given, tally, "No older backup has lost a file. Run it again.") { HasBegun = () => tally.HasBegun }
             .RunAsync(async cancel =>
             {
@@ -67,8 +67,7 @@ internal static class BackupVerbs
             NotAudited = notAudited,
             Notes =
             [
-                .. spared.Select(old => $"kept: {old.Backup.Folder}, because "
-                    + (old.Files == 0 ? "a restore reads it" : $"no newer backup has {old.Files:N0} of its files")),
+                .. spared.Select(old => $"kept: {old.Folder}, because {old.Why}"),
                 .. made.IsStale ? (string[])[Stale] : [],
                 .. shelf.Warnings,
                 .. shelf.DatedAfter(made.Manifest.MadeAt),
@@ -159,7 +158,7 @@ internal static class BackupVerbs
                 .ConfigureAwait(false);
     }
 
-    /// <returns>1 if files are missing.</returns>
+    /// <returns>1 if files are missing, or events that an earlier backup has.</returns>
     private static int Told(ParseResult given, string what, Backup backup, Outcome outcome)
     {
         var leftOut = outcome.LeftOut;
@@ -171,7 +170,10 @@ internal static class BackupVerbs
         if (backup.Manifest.MissingFiles > 0) json["missingFiles"] = backup.Manifest.MissingFiles;
         if (notAudited is not null) json["notAudited"] = notAudited;
         if (outcome.Tally.Skipped > 0) json["problems"] = Output.List(outcome.Tally.Problems);
-        if (outcome.Notes.Count > 0) json["notes"] = Output.List(outcome.Notes);
+        var older = backup.Manifest.LostEvents == 0 ? null : new BackupShelf(Path.Combine(backup.Folder, "..")).WithMoreEventsThan(backup);
+        IReadOnlyList<string> notes = backup.Manifest.LostEvents == 0 ? outcome.Notes : [.. outcome.Notes, backup.LostEventsNote(older)];
+        if (backup.Manifest.LostEvents > 0) json["lostEvents"] = backup.Manifest.LostEvents;
+        if (notes.Count > 0) json["notes"] = Output.List(notes);
         Output.Of(given).Show(json, people =>
         {
             people.Line($"{what}: {backup.Folder}, with {events:N0} events up to {at:u}");
@@ -182,11 +184,11 @@ internal static class BackupVerbs
                 people.Line($"files in the database that were lost or damaged: {broken:N0}");
             if (notAudited is not null) people.Line($"not in the audit log: {notAudited}");
             if (leftOut.Count > 0) people.Line($"left out, since they are not this engine's: {string.Join(", ", leftOut)}");
-            foreach (var note in outcome.Notes) people.Line(note);
+            foreach (var note in notes) people.Line(note);
             people.Problems(outcome.Tally);
             if (!outcome.IsComplete) people.Line(outcome.IfIncomplete);
         });
-        return outcome.IsComplete ? 0 : 1;
+        return outcome.IsComplete && older is null ? 0 : 1;
     }
 
     private static Command With(Command verb, Func<ParseResult, Task<int>> run)

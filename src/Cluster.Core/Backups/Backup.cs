@@ -21,6 +21,13 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     /// <inheritdoc cref="Manifest.In" />
     public static Backup At(string folder) => new(folder, Manifest.In(folder));
 
+    /// <summary>For one that has lost events.</summary>
+    /// <param name="older">See <see cref="BackupShelf.WithMoreEventsThan"/>.</param>
+    public string LostEventsNote(Backup? older) =>
+        $"The backed-up database has lost {Manifest.LostEvents:N0} events; actorcluster check names their rooms."
+        + (older is null ? "" : $" The backup {Path.GetFileName(older.Folder)} may have them: restore it elsewhere, and run check. "
+            + "To accept the loss, move the backups up to that one to another folder.");
+
     /// <summary>Compares the hash, and has the database read all of it.</summary>
     /// <exception cref="BackupException">What is wrong.</exception>
     public async Task VerifyAsync(CancellationToken cancel)

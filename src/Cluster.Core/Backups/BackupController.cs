@@ -21,6 +21,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     private volatile string? _vanished;
     private volatile string? _sameDisk;
     private volatile string? _incomplete;
+    private volatile string? _lostEvents;
     private volatile string? _unreadable;
     private Task<NextStep> _turn = Task.FromResult(NextStep.AfterPeriod);
 
@@ -31,7 +32,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     public FileContents? Files { get; init; }
 
     /// <summary>For the diagnostics. That backups have vanished is told until the node restarts: the next backup hides it.</summary>
-    public IEnumerable<string?> Warnings => [_incomplete, _unreadable, _pruning.Warning, _vanished, _sameDisk];
+    public IEnumerable<string?> Warnings => [_incomplete, _lostEvents, _unreadable, _pruning.Warning, _vanished, _sameDisk];
 
     public IController NewTerm(TaskRunner tasks, ILogger log) => new Term(this, tasks, log);
 
@@ -39,7 +40,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     {
         using var over = stop.Register(() =>
         {
-            _incomplete = _unreadable = null;
+            _incomplete = _lostEvents = _unreadable = null;
             _pruning.EndWarning();
         });
         var task = new BackgroundTask(Name, "No backup can be made or pruned in Cluster:Backup:Folder", LookEvery, StepAsync)
@@ -85,6 +86,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
             ? $"The last backup lacks {lost} files that could not be read, so older backups that have them are kept. "
                 + $"The log names them. {FileInventory.PutBackAdvice}"
             : null;
+        _lostEvents = last is not null && _shelf.WithMoreEventsThan(last) is { } older ? last.LostEventsNote(older) : null;
         if (_unsettled is { } made) await SettleAsync(made, folder, log).ConfigureAwait(false);
         _unreadable = _shelf.Warnings.Concat(_shelf.DatedAfter(now)).FirstOrDefault();
         _sameDisk = folder.OnTheDatabasesDisk();

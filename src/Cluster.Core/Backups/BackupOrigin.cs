@@ -1,3 +1,4 @@
+using ActorCluster.Membership;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Backups;
@@ -16,7 +17,7 @@ internal static class BackupOrigin
     public static async Task<string> OfAsync(WholeStore source)
     {
         var store = source.Address;
-        var place = await store.Engine.IdentityAsync(source.Db, store).ConfigureAwait(false);
+        var place = (await ServedPlace.ReadAsync(source.Db, store).ConfigureAwait(false)).Identity;
         if (!await Migrations.ExistsAsync(source.Db, store, Table).ConfigureAwait(false)) return place;
         return await source.Db.AskAsync($"SELECT id FROM {store.Table(Table)}").ConfigureAwait(false) is string restore
             ? $"{place}#{restore}"

@@ -9,6 +9,12 @@ namespace ActorCluster.Backups;
 /// <param name="Damaged">Those of which it has another.</param>
 internal sealed record BackupWorth(int OnlyCopies, IReadOnlySet<string> Sound, IReadOnlySet<string> Damaged);
 
+/// <summary>A backup that stays beyond the number to keep.</summary>
+/// <param name="Folder">Its own.</param>
+/// <param name="Why">As a clause that follows "because".</param>
+/// <param name="IsOnlyHeld">It goes at the next pruning after a restore has read it.</param>
+internal sealed record SparedBackup(string Folder, string Why, bool IsOnlyHeld = false);
+
 /// <summary>Deletes the older backups of a database.</summary>
 internal static class BackupPruning
 {
@@ -32,19 +38,25 @@ internal static class BackupPruning
         return needs;
     }
 
-    /// <summary>Leaves so many backups of this one's database, itself among them, and those that <see cref="NeedsOf"/> spares.</summary>
-    /// <returns>The spared ones, each with the number of files that it is needed for; 0 if a restore reads it.</returns>
-    public static async Task<List<(Backup Backup, long Files)>> KeepAsync(BackupShelf shelf, int count, Backup made, StoreAddress store)
+    /// <summary>
+    /// Leaves so many backups of this one's database, itself among them. It spares those of <see cref="NeedsOf"/>, and one that has
+    /// lost fewer events than all newer ones.
+    /// </summary>
+    public static async Task<List<SparedBackup>> KeepAsync(BackupShelf shelf, int count, Backup made, StoreAddress store)
     {
         // One with a later time, of a run that has overtaken this one or of a wrong clock, is neither counted nor deleted.
         var others = shelf.Of(made.Manifest.Store, made.Manifest.Origin).Where(old => old.Manifest.MadeAt < made.Manifest.MadeAt).ToList();
         if (others.Count < count) return [];
         var needs = NeedsOf(await WorthOfAsync(others, made, store).ConfigureAwait(false), count - 1);
-        List<(Backup, long)> spared = [];
+        var fewestLost = others.Take(count - 1).Append(made).Min(kept => kept.Manifest.LostEvents);
+        List<SparedBackup> spared = [];
         foreach (var (old, needed) in others.Skip(count - 1).Zip(needs))
         {
-            if (needed > 0 || old.IsHeld()) spared.Add((old, needed));
+            if (old.Manifest.LostEvents < fewestLost) spared.Add(new(old.Folder, "it may have events that all newer backups have lost"));
+            else if (needed > 0) spared.Add(new(old.Folder, $"no newer backup has {needed:N0} of its files"));
+            else if (old.IsHeld()) spared.Add(new(old.Folder, "a restore reads it", IsOnlyHeld: true));
             else BackupShelf.Delete(old);
+            fewestLost = Math.Min(fewestLost, old.Manifest.LostEvents);
         }
 
         return spared;

@@ -37,6 +37,12 @@ internal sealed class BackupShelf(string folder)
             ? $"not pruned: {others:N0} backups of a copy of this database, or from before it was restored, moved or upgraded"
             : null;
 
+    /// <summary>The newest of the earlier backups of this one's database that has lost fewer events; null for none.</summary>
+    public Backup? WithMoreEventsThan(Backup backup) => backup.Manifest is { LostEvents: > 0 } lacking
+        ? Of(lacking.Store, lacking.Origin)
+            .FirstOrDefault(old => old.Manifest.MadeAt < lacking.MadeAt && old.Manifest.LostEvents < lacking.LostEvents)
+        : null;
+
     /// <summary>Names each backup that was made by a clock that was far ahead.</summary>
     public IEnumerable<string> DatedAfter(DateTimeOffset now) => Folders("").Where(found => found.At - now > TimeSpan.FromDays(1))
         .Select(found => $"The backup {found.Path} is dated in the future, so it is neither counted nor pruned. Check the clocks.");

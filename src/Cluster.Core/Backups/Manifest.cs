@@ -34,6 +34,10 @@ internal sealed record Manifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long BrokenFiles { get; init; }
 
+    /// <summary>How many events the histories of its rooms lack. Backups of 0.3.0 and older have not counted them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long LostEvents { get; init; }
+
     /// <summary>The SHA-256 of its <see cref="DatabaseFileList"/>; null in backups of 0.3.0 and older.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DatabaseFilesSha256 { get; init; }

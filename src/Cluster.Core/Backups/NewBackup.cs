@@ -1,5 +1,7 @@
 using System.Diagnostics;
+using ActorCluster.Diagnostics;
 using ActorCluster.Files;
+using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Backups;
@@ -48,8 +50,8 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
     {
         var tables = await source.TablesAsync().ConfigureAwait(false);
         if (tables.Contains(StorePreparation.HalfRestored)) throw new BackupException(StorePreparation.NotRestored(store));
-        return tables.Contains("ac_store") ? tables
-            : throw new BackupException($"No node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database.");
+        return tables.Contains("ac_store") ? tables : throw new BackupException(
+            $"No node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database.");
     }
 
     /// <summary>The files are copied before the snapshot, and those that came meanwhile after it.</summary>
@@ -72,6 +74,9 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
         var madeAt = now(); // The files may have taken hours.
         var copy = Manifest.CopyIn(folder, store.Schema);
         var rows = await BackupMethod.For(store.IsPostgres).CopyAsync(source, copy, cancel).ConfigureAwait(false);
+        var lostEvents = rows.ContainsKey(JournalSchema.Journal) && rows.ContainsKey(JournalSchema.Snapshots)
+            ? await StoreChecks.Of(source.Db, store).LostEventsAsync().ConfigureAwait(false)
+            : 0;
 
         var listHash = inside is null ? null : await DatabaseFileList.WriteAsync(folder, inside, sound, cancel).ConfigureAwait(false);
         if (files is not null) await copies.CopyAsync(files, Tally, cancel).ConfigureAwait(false);
@@ -79,6 +84,7 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
         var manifest = new Manifest(format, id, store.Schema, madeAt, Manifest.HashOf(copy), rows, origin, server, copies.SummaryOf(Tally))
         {
             BrokenFiles = broken.Skipped,
+            LostEvents = lostEvents,
             DatabaseFilesSha256 = listHash,
             HasNoneOutside = format > Manifest.First && hadNoneOutside && await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false),
         };

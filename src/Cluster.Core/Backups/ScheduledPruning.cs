@@ -12,7 +12,7 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf s
     private string? _prunedAfter;
 
     public string? Warning => _hasSpared
-        ? "A backup is kept beyond Cluster:Backup:Keep, because it may have the only copy of a file. The log names it."
+        ? "A backup is kept beyond Cluster:Backup:Keep, because it may have the only copy of a file or an event. The log names it."
         : null;
 
     public void EndWarning() => _hasSpared = false;
@@ -36,8 +36,8 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf s
     public async Task PruneAsync(Backup newest, ILogger log)
     {
         var spared = await BackupPruning.KeepAsync(shelf, keep, newest, store).ConfigureAwait(false);
-        spared.RemoveAll(old => old.Files == 0);
-        foreach (var (old, files) in spared) Spared(log, old.Folder, files);
+        spared.RemoveAll(old => old.IsOnlyHeld);
+        foreach (var old in spared) Spared(log, old.Folder, old.Why);
         _hasSpared = spared.Count > 0;
         _prunedAfter = newest.Folder;
     }
@@ -45,6 +45,6 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf s
     [LoggerMessage(1605, LogLevel.Warning, "No backup was pruned before the next one: {Reason}")]
     private static partial void NotPruned(ILogger log, string reason);
 
-    [LoggerMessage(1603, LogLevel.Information, "The backup {Folder} is kept, because no newer one has {Files} of its files.")]
-    private static partial void Spared(ILogger log, string folder, long files);
+    [LoggerMessage(1603, LogLevel.Information, "The backup {Folder} is kept, because {Reason}.")]
+    private static partial void Spared(ILogger log, string folder, string reason);
 }

@@ -26,6 +26,21 @@ internal sealed class FileDownloads(FileContents contents)
         }
     }
 
+    /// <summary>Whether the newest of its former copies is whole, and has its hash.</summary>
+    public async Task<bool> HasSoundFormerCopyAsync(StoredFile file, CancellationToken cancel)
+    {
+        await using var copy = await OpenFormerCopyAsync(file.Id, file.Bytes, cancel).ConfigureAwait(false);
+        try
+        {
+            if (copy is not null) await copy.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel).ConfigureAwait(false);
+            return copy is not null;
+        }
+        catch (DownloadException cause) when (cause.InnerException is null)
+        {
+            return false;
+        }
+    }
+
     /// <summary>The tool may have written the new copy where nodes do not look, as into an old copy of the folder.</summary>
     private async Task<ForwardStream?> OpenFormerCopyAsync(string id, long length, CancellationToken cancel)
     {

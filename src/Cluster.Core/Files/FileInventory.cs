@@ -14,7 +14,8 @@ internal sealed record StoreUse(string Store, long Files, long Bytes, long Borro
 /// <summary>Lists and checks the files of all stores. It writes nothing to the database. Calls throw <see cref="HostException"/>.</summary>
 internal sealed class FileInventory(FileContents contents)
 {
-    public const string PutBackAdvice = "To get lost files from the backups, run: actorcluster files put-back FOLDER";
+    public const string PutBackAdvice = "To get lost files from the backups, run: actorcluster files put-back FOLDER. "
+        + "For those that stay lost: actorcluster files give-up ID";
 
     private readonly FileTables _tables = contents.Tables;
 

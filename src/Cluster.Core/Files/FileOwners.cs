@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using ActorCluster.Entities;
+using ActorCluster.Membership;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Files;
@@ -11,7 +12,8 @@ namespace ActorCluster.Files;
 /// </summary>
 /// <remarks>
 /// An owner is a database's identity, its <i>origin</i>, together with a fingerprint of <c>Cluster:Secret</c>, its <i>seal</i>. A dump
-/// has another origin. A disk snapshot has the same, but runs as a cluster of its own only with another secret.
+/// has another origin. A disk snapshot has the same, but runs as a cluster of its own only with another secret. An owner
+/// whose time is 0 is <i>unsealed</i>: the tool could not know the secret or the SQLite file's path, and the next node sets both.
 /// </remarks>
 internal sealed class FileOwners(FileTables tables)
 {
@@ -19,6 +21,9 @@ internal sealed class FileOwners(FileTables tables)
 
     /// <summary>The node's secrets, the one in use first. If the tool has none, it takes the seal of the node that started last.</summary>
     public IReadOnlyList<string>? Secrets { get; set; }
+
+    /// <summary>False in the tool.</summary>
+    public bool IsNode { get; set; }
 
     /// <summary>Run by a restore, which makes a copy even in the original's place.</summary>
     public static string DisownAll(StoreAddress store) => $"UPDATE {store.Table(FileTables.OwnersName)} SET origin = ''";
@@ -28,8 +33,9 @@ internal sealed class FileOwners(FileTables tables)
     {
         var self = await SelfAsync().ConfigureAwait(false);
         var hasSeal = tables.Store.Sql.Among("seal", "seals");
+        var isUnsealed = tables.Store.IsPostgres ? "at = 0 AND origin = @origin" : "at = 0 AND origin <> ''";
         return (
-            $"{column} IN (SELECT id FROM {tables.Owners} WHERE origin = @origin AND ({hasSeal} OR at = 0))",
+            $"{column} IN (SELECT id FROM {tables.Owners} WHERE (origin = @origin AND {hasSeal}) OR ({isUnsealed}))",
             [("origin", self.Origin), ("seals", tables.Store.Sql.List(self.Seals))]);
     }
 
@@ -41,14 +47,16 @@ internal sealed class FileOwners(FileTables tables)
         var id = RandomNumberGenerator.GetHexString(32, lowercase: true);
         var (isOwn, values) = await IsOwnAsync("id").ConfigureAwait(false);
         var now = tables.Store.Sql.NowMs;
-        var maySeal = Secrets is null ? $"{isOwn} AND at > 0" : isOwn; // A tool without the secret only guesses it.
+        var maySeal = IsNode ? isOwn : $"{isOwn} AND at > 0";
         await tables.WriteAsync(
         [
-            new($"UPDATE {tables.Owners} SET seal = @seal, at = {now} WHERE {maySeal}", [.. values, ("seal", self.Seals[0])]),
+            new(
+                $"UPDATE {tables.Owners} SET origin = @origin, seal = @seal, at = {now} WHERE {maySeal}",
+                [.. values, ("seal", self.Seals[0])]),
             new(
                 $"""
                 INSERT INTO {tables.Owners}(id, origin, seal, at)
-                SELECT @id, @origin, @seal, {now} WHERE NOT EXISTS (SELECT 1 FROM {tables.Owners} WHERE {isOwn})
+                SELECT @id, @origin, @seal, {(self.IsCertain ? now : "0")} WHERE NOT EXISTS (SELECT 1 FROM {tables.Owners} WHERE {isOwn})
                 """,
                 [.. values, ("id", id), ("seal", self.Seals[0])]),
         ]).ConfigureAwait(false);
@@ -57,10 +65,7 @@ internal sealed class FileOwners(FileTables tables)
         return self.Claimed = own[0];
     }
 
-    /// <summary>
-    /// Ends a restore, which cannot know the nodes' secret: it may have been rotated or lost since the backup. The first node seals
-    /// these owners with its own. Until then, their time is 0.
-    /// </summary>
+    /// <summary>Ends a restore, which cannot know the nodes' secret: it may have been rotated or lost since the backup.</summary>
     public async Task UnsealAsync()
     {
         var (isOwn, values) = await IsOwnAsync("id").ConfigureAwait(false);
@@ -93,9 +98,10 @@ internal sealed class FileOwners(FileTables tables)
     public async Task AdoptAllAsync()
     {
         var self = await SelfAsync().ConfigureAwait(false);
+        var at = tables.Store.IsPostgres ? "at" : self.IsCertain ? tables.Store.Sql.NowMs : "0";
         await tables.WriteAsync(
-            $"UPDATE {tables.Owners} SET origin = @origin, seal = @seal", ("origin", self.Origin), ("seal", self.Seals[0]))
-            .ConfigureAwait(false);
+            $"UPDATE {tables.Owners} SET origin = @origin, seal = @seal, at = {at}",
+            ("origin", self.Origin), ("seal", self.Seals[0])).ConfigureAwait(false);
     }
 
     /// <summary>Slow, so that the table does not help to guess a weak secret.</summary>
@@ -105,17 +111,19 @@ internal sealed class FileOwners(FileTables tables)
     private async Task<Self> SelfAsync()
     {
         if (_self is { } known) return known;
-        var origin = await HostException.OfStoreAsync(async () =>
+        var place = await HostException.OfStoreAsync(async () =>
         {
             await using var db = await tables.Store.OpenAsync(SessionKind.Prompt).ConfigureAwait(false);
-            return await tables.Store.Engine.IdentityAsync(db, tables.Store).ConfigureAwait(false);
+            return IsNode
+                ? new ServedPlace(await tables.Store.Engine.IdentityAsync(db, tables.Store).ConfigureAwait(false), IsCertain: true)
+                : await ServedPlace.ReadAsync(db, tables.Store).ConfigureAwait(false);
         }).ConfigureAwait(false);
         var seals = Secrets?.Select(SealOf) ?? await tables.ReadAsync(
             $"SELECT seal FROM {tables.Owners} ORDER BY at DESC LIMIT 1", row => row.GetString(0)).ConfigureAwait(false);
-        return _self = new Self(origin, [.. seals.DefaultIfEmpty("")]); // A cluster may have no secret.
+        return _self = new Self(place.Identity, place.IsCertain, [.. seals.DefaultIfEmpty("")]); // A cluster may have no secret.
     }
 
-    private sealed record Self(string Origin, List<string> Seals)
+    private sealed record Self(string Origin, bool IsCertain, List<string> Seals)
     {
         public string? Claimed { get; set; }
     }

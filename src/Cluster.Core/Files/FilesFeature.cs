@@ -23,6 +23,7 @@ internal sealed class FilesFeature(
         contents.Stores.Configure(options, context.Services.GetService<S3Support>(), context.Services.GetServices<IFileStore>());
         foreach (var store in contents.Stores.Others) store.MayMark = true;
         contents.Owners.Secrets = secrets;
+        contents.Owners.IsNode = true;
         contents.MayLeaveDatabase = () => node.MemberWithout(FileStores.Capability) is null;
     }
 

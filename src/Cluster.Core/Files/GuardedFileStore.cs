@@ -63,7 +63,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     }
 
     /// <summary>
-    /// For a restore: checks now that the store takes writes. Returns what declares it the right one, once the database exists.
+    /// Checks now that the store takes writes. Returns what declares it the right one, once the database exists.
     /// </summary>
     public async Task<Func<Task>> BeginMarkingAsync()
     {
@@ -113,9 +113,11 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             var hasMore = false;
             await GuardAsync("list", async () => hasMore = await keys.MoveNextAsync().ConfigureAwait(false), cancel).ConfigureAwait(false);
             if (!hasMore) yield break;
-            if (keys.Current.Length == 32 && keys.Current.All(char.IsAsciiHexDigitLower)) yield return keys.Current;
+            if (IsOfFile(keys.Current)) yield return keys.Current;
         }
     }
+
+    public static bool IsOfFile(string key) => key.Length == 32 && key.All(char.IsAsciiHexDigitLower);
 
     /// <summary>Keys come from the database, and whoever can write there must not reach other paths by them.</summary>
     public static string Checked(string key) => key.Length is > 2 and <= 32 && key.All(c => char.IsAsciiLetterOrDigit(c) || c == '-')

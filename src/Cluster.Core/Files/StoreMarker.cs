@@ -6,6 +6,12 @@ namespace ActorCluster.Files;
 /// <remarks>An unmounted share or a mistyped prefix looks like an empty store, which takes writes and confirms deletions.</remarks>
 internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwners owners)
 {
+    private const string Plain = "marker-";
+    private const string OfUsedStore = "marker-used-";
+
+    /// <summary>Whether the store had objects, which no lost file explains, when it got that marker.</summary>
+    public static bool IsOfUsedStore(string? key) => key?.StartsWith(OfUsedStore, StringComparison.Ordinal) == true;
+
     /// <param name="mayMark">
     /// Whether it may adopt a store in which this cluster needs nothing. The tool may not, since nodes must be able to read it.
     /// </param>
@@ -23,7 +29,8 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
                 .ConfigureAwait(false))[0];
         if (mayMark && isUnused)
         {
-            await RecordAsync(await WriteAsync().ConfigureAwait(false), unused, values).ConfigureAwait(false);
+            var key = await WriteAsync(await HasOthersObjectsAsync().ConfigureAwait(false) ? OfUsedStore : Plain).ConfigureAwait(false);
+            await RecordAsync(key, unused, values).ConfigureAwait(false);
             recorded = await RecordedAsync().ConfigureAwait(false);
             if (await IsThereAsync(recorded).ConfigureAwait(false)) return;
         }
@@ -37,9 +44,9 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     }
 
     /// <summary>Writes a new one, and returns its key.</summary>
-    public async Task<string> WriteAsync()
+    public async Task<string> WriteAsync(string beginning = Plain)
     {
-        var key = $"marker-{RandomNumberGenerator.GetHexString(16, lowercase: true)}";
+        var key = $"{beginning}{RandomNumberGenerator.GetHexString(16, lowercase: true)}";
         var text = "ActorCluster keeps files here. Do not delete this one.\n"u8.ToArray();
         await store.WriteAsync(key, new MemoryStream(text), text.Length, default).ConfigureAwait(false);
         return key;
@@ -64,5 +71,16 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
         if (key is null) return false;
         await using var marker = await store.OpenAsync(GuardedFileStore.Checked(key), 0, 1, default).ConfigureAwait(false);
         return marker is not null;
+    }
+
+    private async Task<bool> HasOthersObjectsAsync()
+    {
+        var ofForgottenStore = $"""
+            SELECT 1 FROM {tables.FilesWithObjects}
+            WHERE f.message >= 0 AND o.id IS NULL AND NOT EXISTS (SELECT 1 FROM {tables.Pieces} p WHERE p.file = f.id) LIMIT 1
+            """;
+        return store is IListedFileStore listed
+            && await listed.KeysAsync(default).AnyAsync(GuardedFileStore.IsOfFile).ConfigureAwait(false)
+            && await tables.ReadAsync(ofForgottenStore, _ => true).ConfigureAwait(false) is [];
     }
 }

@@ -23,6 +23,9 @@ internal sealed record StoredFile(string Id, long Bytes, string Store, string Sh
     public string Damaged => $"The file {Id} in the store '{Store}' is damaged"
         + (HasHash ? ": it differs from what was uploaded." : ", or else its copy in an earlier backup is: they differ.");
 
+    /// <summary>Whether a problem of it is <see cref="Lost"/> or <see cref="Damaged"/>, which no retry ends.</summary>
+    public bool IsLoss(string? problem) => problem == Lost || problem == Damaged;
+
     /// <summary>What <see cref="Read"/> needs of <see cref="FileTables.FilesWithObjects"/>.</summary>
     public static async Task<string> ColumnsAsync(FileTables tables) => $"f.id, f.bytes, {StoreColumn}, "
         + (await tables.HasHashesAsync().ConfigureAwait(false) ? $"(SELECT sha256 FROM {tables.Hashes} WHERE file = f.id)" : "NULL");

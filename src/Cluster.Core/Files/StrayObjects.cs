@@ -18,6 +18,11 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
 
     private readonly ConcurrentDictionary<string, Census> _counted = new();
 
+    public static string OfEarlierUse(string store) =>
+        $"The file store '{store}' had objects before this database began to use it, and no deletion or erasure reaches them. "
+        + "If they are another cluster's, give this one its own folder or prefix. If their database is lost, restore its backup with "
+        + "--adopt. Only if nobody needs them, run: actorcluster files prune --despite-earlier-use";
+
     public async IAsyncEnumerable<string> InAsync(GuardedFileStore store, [EnumeratorCancellation] CancellationToken cancel)
     {
         if (tables.Store.IsPostgres
@@ -66,6 +71,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         }
 
         return census.Example is null ? null
+            : StoreMarker.IsOfUsedStore(marker) ? OfEarlierUse(store.Name)
             : $"The file store '{store.Name}' has objects that this database does not know, as a restore or a rollback leaves them. "
                 + "Deletion and erasure do not reach them. If no other cluster uses that store, run: actorcluster files prune";
     }

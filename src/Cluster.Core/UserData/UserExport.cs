@@ -25,6 +25,12 @@ internal sealed class UserExport(string user, RoomJournal journal)
     /// <summary>The ending of each file that is left out, by its id.</summary>
     private readonly Dictionary<string, string> _missing = [];
 
+    /// <summary>The ids of the files that have an entry, or are among <see cref="_givenUp"/>.</summary>
+    private readonly HashSet<string> _listed = [];
+
+    /// <summary>Files that a message names, and that the operator has deleted because they were lost.</summary>
+    private readonly List<RoomFile> _givenUp = [];
+
     public async Task WriteAsync(Stream target, CancellationToken cancel)
     {
         // Before the first byte, a caller over HTTP can still be told the cause.
@@ -38,6 +44,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
         await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false))
             await AddAsync(zip, file, cancel).ConfigureAwait(false);
         await AddAsync(zip, "messages.json", json => WriteMessagesAsync(json, cancel)).ConfigureAwait(false);
+        foreach (var file in _givenUp) await AddEmptyAsync(zip, file, ExportJson.Lost).ConfigureAwait(false);
         await zip.DisposeAsync().ConfigureAwait(false);
     }
 
@@ -56,15 +63,28 @@ internal sealed class UserExport(string user, RoomJournal journal)
         if (await new FileInventory(contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored) return ExportJson.Lost;
         var check = file.Bytes <= ComparedFirstBytesMax ? contents.CompareAsync(stored, cancel) : contents.CheckAsync(stored, cancel);
         if (await check.ConfigureAwait(false) is not { } problem) return null;
-        return problem == stored.Lost || problem == stored.Damaged ? ExportJson.Lost : ExportJson.Unreadable;
+        return stored.IsLoss(problem) ? ExportJson.Lost : ExportJson.Unreadable;
     }
 
     private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
+        _listed.Add(file.Id);
         var ending = await EndingOfAsync(file, cancel).ConfigureAwait(false);
         if (ending is null && await TryCopyAsync(zip, file, cancel).ConfigureAwait(false)) return;
-        _missing[file.Id] = ending ?? ExportJson.Lost;
-        await zip.CreateEntry(ExportJson.PathOf(file, _missing[file.Id])).Open().DisposeAsync().ConfigureAwait(false);
+        await AddEmptyAsync(zip, file, _missing[file.Id] = ending ?? ExportJson.Lost).ConfigureAwait(false);
+    }
+
+    private static ValueTask AddEmptyAsync(ZipArchive zip, RoomFile file, string ending) =>
+        zip.CreateEntry(ExportJson.PathOf(file, ending)).Open().DisposeAsync();
+
+    private async Task NoteGivenUpAsync(IEnumerable<RoomFile> files)
+    {
+        foreach (var file in files.Where(file => _listed.Add(file.Id)))
+        {
+            if (await journal.Files.Contents.ExistsAsync(file.Id).ConfigureAwait(false)) continue;
+            _missing[file.Id] = ExportJson.Lost;
+            _givenUp.Add(file);
+        }
     }
 
     /// <summary>False if it is gone, or has turned out to be damaged. Its entry then lacks its end.</summary>
@@ -126,7 +146,12 @@ internal sealed class UserExport(string user, RoomJournal journal)
         while (await rows.NextAsync(position, journal.OldestTicks()).ConfigureAwait(false) is var (found, reached))
         {
             foreach (var row in found.Where(row => Erased.IsOfPresentOwner(row, user, erasedUpTo)))
-                ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _missing);
+            {
+                var item = row.Stored.ToItem(row.Seq);
+                await NoteGivenUpAsync(item.Event.Describe().Files).ConfigureAwait(false);
+                ExportJson.WriteEvent(json, row.Room, item, _missing);
+            }
+
             await json.FlushAsync(cancel).ConfigureAwait(false);
             cancel.ThrowIfCancellationRequested();
             position = reached;

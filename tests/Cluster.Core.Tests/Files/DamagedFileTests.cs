@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
+using ActorCluster.Common;
 using ActorCluster.Rooms;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Users;
@@ -259,6 +260,32 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
 
         Assert.Equal((1, 1), (code, (int?)JsonNode.Parse(said)!["missingFiles"]));
         await NewSite(store, Elsewhere).ExpectToolAsync(["restore", backup], 1, "put-back");
+    }
+
+    [Fact]
+    public async Task A_lost_file_can_be_given_up_by_its_id_and_a_sound_one_cannot()
+    {
+        var site = await NewSite().StartAsync();
+        var lost = await site.SendAsync(5);
+        File.Delete(OnlyObject);
+        var sound = await site.SendAsync(6);
+        await site.ExpectToolAsync(["backup", site.Backups], 1, "files give-up");
+
+        await site.ExpectToolAsync(["files", "give-up", lost.Id], ExitCodes.Refused, "1 files", "--yes");
+        await site.ExpectToolAsync(["files", "give-up", lost.Id, sound.Id, "--yes"], ExitCodes.Refused, sound.Id);
+        await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], 0, "given up: 0 files");
+        await using (File.Open(OnlyObject, FileMode.Open, FileAccess.Read, FileShare.None))
+            await site.ExpectToolAsync(["files", "give-up", sound.Id, "--yes"], ExitCodes.Refused, "cannot be read");
+        await site.ExpectToolAsync(["files", "give-up", "typo", "--yes"], ExitCodes.Refused, "typo");
+        await site.ExpectToolAsync(["files", "give-up", $" {lost.Id.ToUpperInvariant()}", "--yes"], 0, "given up: 1 files");
+
+        await site.RunAsync("backup", site.Backups);
+        await site.ExpectAsync(sound.Id, 6);
+        using var export = new MemoryStream();
+        await site.Node.Get<IUserData>().ExportAsync("ann", export);
+        var zip = new ZipArchive(export);
+        var paths = JsonNode.Parse(zip.GetEntry("messages.json")!.Open())!.AsArray().SelectMany(item => item!["files"]?.AsArray() ?? []);
+        Assert.Equal([".lost", ".pdf"], paths.Select(path => Path.GetExtension(zip.GetEntry($"{path}")!.Name)));
     }
 
     [Fact]

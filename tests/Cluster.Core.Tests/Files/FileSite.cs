@@ -71,9 +71,12 @@ internal sealed class FileSite : IAsyncDisposable
         return content;
     }
 
+    /// <summary>Starts the node, and waits for nothing.</summary>
+    public void Launch() => Node = _cluster.Start("node", Database);
+
     public async Task<FileSite> StartAsync()
     {
-        Node = _cluster.Start("node", Database);
+        Launch();
         await Node.ServesWithAsync();
         await Rooms.JoinAsync("lobby", "ann");
         return this;

@@ -42,6 +42,8 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
 
         await site.ExpectToolAsync(["files", "put-back"], 1, "put back: 0 files", file.Id);
         await site.ExpectToolAsync(["files", "put-back", site.Backups], ExitCodes.Refused, "has no backup");
+        await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], 0, "given up: 1 files");
+        await site.RunAsync("backup", site.Backups);
     }
 
     [Theory]
@@ -66,6 +68,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         await using (var rest = await site.Rooms.OpenFileAsync("lobby", file.Id, 299_999))
             Assert.Equal(FileSite.Content(300_000)[^1], rest!.ReadByte());
         options.Folder = Share;
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "put-back");
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
         await site.RunAsync("check", "--contents");
     }

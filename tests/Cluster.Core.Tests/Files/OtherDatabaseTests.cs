@@ -1,0 +1,90 @@
+using ActorCluster.Background;
+using ActorCluster.Common;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Files;
+
+/// <summary>A store in front of a database that is new, or that the tool and the nodes reach by different paths.</summary>
+public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(output)
+{
+    [Fact]
+    public async Task A_new_database_neither_advises_nor_allows_pruning_the_files_of_a_lost_one()
+    {
+        var lost = await NewSite().StartAsync();
+        await lost.SendAsync(5);
+        await lost.Node.StopAsync();
+        var site = await NewSite().StartAsync();
+        var own = await site.SendAsync(6);
+
+        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "--adopt", "--despite-earlier-use");
+        await site.ExpectToolAsync(["check"], 0, "had objects before this database");
+
+        await site.ExpectToolAsync(["files", "prune", "--yes", "--despite-earlier-use"], 0, "pruned: 1 files");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 0 files");
+        await site.ExpectAsync(own.Id, 6);
+    }
+
+    [Fact]
+    public async Task The_tool_takes_the_path_that_running_nodes_have_for_the_SQLite_file()
+    {
+        const string InContainer = "/data/cluster.db";
+        var site = await NewSite("database").StartAsync();
+        await site.MarkedAsync();
+        await site.SendAsync(5);
+        await TestCluster.UntilAsync("the node has noted its place", () => site.CountAsync("ac_origin"), count => count == 1);
+        await site.BackUpAsync();
+        var manifest = Path.Combine(Directory.GetDirectories(site.Backups).Single(), "manifest.json");
+        var place = (string)(await site.AskAsync("SELECT place FROM ac_origin"))!;
+        await File.WriteAllTextAsync(manifest, (await File.ReadAllTextAsync(manifest)).Replace(place, InContainer));
+        await site.AskAsync($"UPDATE ac_origin SET place = '{InContainer}'; UPDATE ac_file_owner SET origin = '{InContainer}'");
+
+        await site.RunAsync("files", "move", "--to", "folder");
+        await site.AskAsync("UPDATE ac_file_owner SET at = 0"); // As beside nodes of 0.3.0, which seal no other path's.
+        await site.RunAsync("files", "adopt", "--yes");
+        await site.RunAsync("backup", site.Backups, "--keep", "1");
+
+        Assert.Equal(InContainer, await site.AskAsync("SELECT group_concat(origin) FROM ac_file_owner WHERE at > 0"));
+        Assert.Single(Directory.GetDirectories(site.Backups));
+    }
+
+    [Theory]
+    [InlineData("restore")]
+    [InlineData("adopt")]
+    [InlineData("move")]
+    public async Task What_the_tool_writes_while_no_node_runs_belongs_to_the_next_one_whatever_its_path(string verb)
+    {
+        var site = await NewSite(verb == "move" ? "database" : "folder").StartAsync();
+        await site.MarkedAsync();
+        await site.SendAsync(5);
+        var backup = await site.BackUpAsync();
+        await site.Node.StopAsync();
+        var (staged, final) = (NewSite(), NewSite());
+        if (verb == "restore")
+        {
+            await staged.RunAsync("restore", backup, "--adopt");
+        }
+        else
+        {
+            await site.AskAsync($"VACUUM INTO '{staged.Database}'");
+            await staged.RunAsync(verb == "move" ? ["files", "move", "--to", "folder"] : ["files", "adopt", "--yes"]);
+        }
+
+        await staged.AskAsync($"VACUUM INTO '{final.Database}'");
+        await final.StartAsync();
+
+        await TestCluster.UntilAsync(
+            "the node has sealed the owners", () => final.AskAsync("SELECT count(*) FROM ac_file_owner WHERE at = 0"), left => left is 0L);
+        Assert.DoesNotContain("\"borrowed\":1", await final.RunAsync("files", "--json"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_move_warns_of_a_node_of_0_3_0_which_deletes_former_copies_unchecked()
+    {
+        var site = await NewSite("database").StartAsync();
+        await site.MarkedAsync();
+        await site.SendAsync(5);
+        await site.AskAsync($"UPDATE ac_life SET roles = replace(roles, '{TaskPlacement.Capability}', 'older')");
+
+        await site.ExpectToolAsync(["files", "move", "--to", "folder"], 0, "node runs 0.3.0", "check --contents");
+    }
+}
