@@ -17,10 +17,11 @@ build() {
 }
 
 run_tests() { # project, filter; without a filter, the first tier
-  local log=$logs/$1 p f s
+  local log=$logs/$1 p f s threads=()
+  [ -n "${2:-}" ] || threads=(xUnit.MaxParallelThreads=3x) # The first tier's nodes mostly wait for their timers.
   say "Cluster.$1.Tests"
   dotnet test "tests/Cluster.$1.Tests" -c Release --no-build --nologo --logger "console;verbosity=normal" ${2:+--filter "$2"} \
-    -- RunConfiguration.TestSessionTimeout=$((minutes_max * 60000)) 2>&1 | tr -d '\r' >"$log"
+    -- RunConfiguration.TestSessionTimeout=$((minutes_max * 60000)) ${threads[@]+"${threads[@]}"} 2>&1 | tr -d '\r' >"$log"
   # A skipped test counts as failed: what cannot run says so and fails.
   read -r p f s < <(awk '/^ *(Passed|Failed|Skipped): *[0-9]+$/ {n[$1] += $2} END {print n["Passed:"] + 0, n["Failed:"] + 0, n["Skipped:"] + 0}' "$log")
   passed=$((passed + p)) failed=$((failed + f + s))
