@@ -48,13 +48,15 @@ internal static class BackupVerbs
         var tally = new FileTally();
         Backup? made = null;
         List<SparedBackup> spared = [];
+        List<string> retired = [];
         await new LongWork(given, tally, "No older backup has lost a file. Run it again.") { HasBegun = () => tally.HasBegun }
             .RunAsync(async cancel =>
             {
                 made = await new NewBackup(store, shelf) { Files = files, Tally = tally }.MakeAsync(DateTimeOffset.UtcNow, cancel)
                     .ConfigureAwait(false);
+                if (made.Manifest.Files is not null) retired = await new FileInventory(files!).RetirementsAsync().ConfigureAwait(false);
                 tally.Begin($"deleting the backups before {made.Folder}, which is made");
-                if (given.GetValue(Keep) is { } count && !made.IsStale)
+                if (given.GetValue(Keep) is { } count && !made.IsStale && retired.Count == 0)
                     spared = await BackupPruning.KeepAsync(shelf, count, made, store).ConfigureAwait(false);
             }).ConfigureAwait(false);
 
@@ -69,13 +71,14 @@ internal static class BackupVerbs
             [
                 .. spared.Select(old => $"kept: {old.Folder}, because {old.Why}"),
                 .. made.IsStale ? (string[])[Stale] : [],
+                .. retired,
                 .. shelf.Warnings,
                 .. shelf.DatedAfter(made.Manifest.MadeAt),
                 .. ((string?[])[given.GetValue(Keep) is null ? null : shelf.OfOtherOrigins(made), made.OtherSchemas]).OfType<string>(),
             ],
             IfIncomplete = $"The backup lacks these files. {FileInventory.PutBackAdvice}",
         });
-        return made.IsStale ? 1 : code;
+        return made.IsStale || retired.Count > 0 ? 1 : code;
     }
 
     private static async Task<int> VerifyAsync(ParseResult given)
@@ -137,12 +140,13 @@ internal static class BackupVerbs
             await error.WriteLineAsync(
                 $"the stores are adopted, and {restore.Tally.Files:N0} missing files were put back. "
                 + (restore.Tally.Skipped == 0
-                    ? "To delete what was uploaded after the backup, run: actorcluster files prune"
+                    ? "To delete what was uploaded after the backup, run with the restored database: actorcluster files prune"
                     : "If files were moved after the backup, run put-back with their new store too, or restore a later backup"))
                         .ConfigureAwait(false);
         }
 
-        if (restore.Files!.Target is { } target)
+        foreach (var why in restore.Files!.NotInherited) await error.WriteLineAsync(Output.Plain(why)).ConfigureAwait(false);
+        if (restore.Files.Target is { } target)
         {
             await error.WriteLineAsync($"the backup's files went to: {target.Name}").ConfigureAwait(false);
             await error.WriteLineAsync(

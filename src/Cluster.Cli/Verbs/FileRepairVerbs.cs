@@ -101,7 +101,7 @@ internal static class FileRepairVerbs
             var file = await inventory.FindAsync(id).ConfigureAwait(false)
                 ?? throw new RefusalException($"there is no file '{id}'. To list the lost ones, run: actorcluster check --contents");
             if (await contents.CompareAsync(file, cancel).ConfigureAwait(false) is var problem && !file.IsLoss(problem))
-                throw new RefusalException(problem is null ? $"the file {id} is sound." : $"{problem} Repair or delete that object first.");
+                throw new RefusalException(problem is null ? $"the file {id} is sound." : $"{problem} It may be sound: remove that cause.");
             if (await new FileDownloads(contents).HasSoundFormerCopyAsync(file, cancel).ConfigureAwait(false))
                 throw new RefusalException($"the file {id} has a sound copy from before a move. Run: actorcluster files put-back");
             yield return file;
@@ -116,6 +116,11 @@ internal static class FileRepairVerbs
             throw new RefusalException(
                 "this database is a copy or a restore, so this could delete the original's files. If that cluster is gone for good, "
                 + "first run: actorcluster files adopt");
+        }
+
+        foreach (var store in contents.Stores.Others)
+        {
+            if (await store.RetirementAsync().ConfigureAwait(false) is { } retired) throw new RefusalException(retired);
         }
 
         var used = await contents.Stores.Others.ToAsyncEnumerable()

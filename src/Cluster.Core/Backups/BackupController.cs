@@ -73,7 +73,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         var wait = last is null ? TimeSpan.Zero : options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery;
         if (wait <= TimeSpan.Zero)
         {
-            if (last is not null) await _pruning.MakeRoomAsync(last, present.Count(), log, stop).ConfigureAwait(false);
+            if (last is not null) await _pruning.MakeRoomAsync(last, present.Count(), Files, log, stop).ConfigureAwait(false);
             var tally = new FileTally();
             last = _unsettled = await new NewBackup(store, _shelf) { Files = Files, Tally = tally }.MakeAsync(now, stop)
                 .ConfigureAwait(false);
@@ -97,7 +97,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     {
         if (Directory.Exists(made.Folder))
         {
-            await _pruning.PruneAsync(made, log).ConfigureAwait(false);
+            await _pruning.PruneAsync(made, Files, log).ConfigureAwait(false);
             await folder.NoteAsync(made).ConfigureAwait(false);
         }
 

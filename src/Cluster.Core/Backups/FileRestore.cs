@@ -23,6 +23,9 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// <summary>Why a store fails of which this restore needs nothing; else null.</summary>
     public string? UnneededStoreFault { get; private set; }
 
+    /// <inheritdoc cref="FileStores.InheritAsync" />
+    public IReadOnlyList<string> NotInherited { get; private set; } = [];
+
     /// <summary>Where the copies go; null if none are made.</summary>
     public IFileStore? Target => adopts || backup.Manifest.Files is null ? null : contents.Stores.Preferred;
 
@@ -50,12 +53,13 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// <summary>Counts the files that neither the backup nor an adopted store has as skipped.</summary>
     public async Task RunAsync(FileTally tally, CancellationToken cancel)
     {
-        var hasOwners = backup.Manifest.Rows.GetValueOrDefault(FileTables.OwnersName) > 0;
-        if (backup.Manifest.Format < Manifest.WithFileStores && !(adopts && hasOwners)) return;
+        var hasTables = backup.Manifest.Rows.ContainsKey(FileTables.OwnersName);
+        if (backup.Manifest.Format < Manifest.WithFileStores && !(adopts && hasTables)) return;
         if (adopts)
         {
             await ExpectOriginalStoresAsync().ConfigureAwait(false);
             await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
+            NotInherited = await contents.Stores.InheritAsync().ConfigureAwait(false);
             await new FilePutBack(contents, [backup], tally) { ComparesContents = false }.RunAsync(cancel).ConfigureAwait(false);
         }
         else if (Target is { } target)
@@ -115,15 +119,19 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     private async Task ExpectOriginalStoresAsync()
     {
         var use = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
-        var needed = use.Where(used => used.Files > 0).Select(used => contents.Stores.Named(used.Store));
-        foreach (var store in needed.OfType<GuardedFileStore>())
+        foreach (var name in use.Where(used => used.Files > 0 && used.Store != DatabaseFileStore.Called).Select(used => used.Store))
         {
-            if (await store.HasMarkerAsync().ConfigureAwait(false)) continue;
+            if (contents.Stores.FaultOf(name) is null
+                && await ((GuardedFileStore)contents.Stores.Named(name)).HasMarkerAsync().ConfigureAwait(false))
+            {
+                continue;
+            }
+
             throw new BackupException(
-                $"The file store '{store.Name}' is not mounted, or is not the one that the backup was made from. Give that one, "
+                $"The file store '{name}' is not given, not mounted, or not the one that the backup was made from. Give that one. "
                 + (backup.Manifest.Files is null
-                    ? "since the backup has no files."
-                    : "or give an empty folder or prefix without --adopt."));
+                    ? "The backup has no files. If they were moved since, restore without --adopt, then run files forget and put-back."
+                    : "If it is gone, give an empty folder or prefix, or none, without --adopt."));
         }
     }
 
@@ -133,7 +141,12 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         var inventory = new FileInventory(contents);
         var use = await inventory.UseAsync().ConfigureAwait(false);
         tally.Begin("restoring files", use.Sum(store => store.Borrowed));
-        await foreach (var file in await inventory.BorrowedAsync().ConfigureAwait(false))
+
+        // What an earlier run has written may have been lost since.
+        var written = await inventory.OwnAsync().ConfigureAwait(false);
+        var spoilt = written.Where(async (file, stop) => await contents.CompareAsync(file, stop).ConfigureAwait(false) is not null);
+        await foreach (var file in spoilt.Concat(await inventory.BorrowedAsync().ConfigureAwait(false)).WithCancellation(cancel)
+            .ConfigureAwait(false))
         {
             cancel.ThrowIfCancellationRequested();
             if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)

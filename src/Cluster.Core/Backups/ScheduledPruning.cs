@@ -1,3 +1,4 @@
+using ActorCluster.Files;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
 
@@ -18,13 +19,13 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf s
     public void EndWarning() => _hasSpared = false;
 
     /// <summary>After a manual backup or a restart, the disk may have no room for one more. A failure must not stop that one.</summary>
-    public async Task MakeRoomAsync(Backup newest, int present, ILogger log, CancellationToken stop)
+    public async Task MakeRoomAsync(Backup newest, int present, FileContents? files, ILogger log, CancellationToken stop)
     {
         if (newest.Folder == _prunedAfter || present <= keep) return;
         try
         {
             await newest.VerifyAsync(stop).ConfigureAwait(false);
-            await PruneAsync(newest, log).ConfigureAwait(false);
+            await PruneAsync(newest, files, log).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is BackupException or IOException or UnauthorizedAccessException)
         {
@@ -33,8 +34,10 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf s
         }
     }
 
-    public async Task PruneAsync(Backup newest, ILogger log)
+    /// <summary>A retired database prunes nothing: its heir may need those backups. The node warns of that by itself.</summary>
+    public async Task PruneAsync(Backup newest, FileContents? files, ILogger log)
     {
+        if (files is not null && await new FileInventory(files).RetirementsAsync().ConfigureAwait(false) is not []) return;
         var spared = await BackupPruning.KeepAsync(shelf, keep, newest, store).ConfigureAwait(false);
         spared.RemoveAll(old => old.IsOnlyHeld);
         foreach (var old in spared) Spared(log, old.Folder, old.Why);

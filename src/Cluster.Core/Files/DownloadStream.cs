@@ -44,7 +44,8 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
         }
         catch (Exception cause) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new DownloadException($"The file store '{store}' has broken off: {StoreErrors.WithCauses(cause)}", cause);
+            var reason = limit.IsCancellationRequested ? "It has sent nothing for a minute." : StoreErrors.WithCauses(cause);
+            throw new DownloadException($"The file store '{store}' has broken off: {reason}", cause);
         }
 
         if (read > 0 && (read < _left || _hashed is null || _hashed.Sha256 == sha256))

@@ -64,6 +64,13 @@ internal sealed class FileInventory(FileContents contents)
         return WhereAsync($"o.id IS NOT NULL AND NOT {isOwn}", values);
     }
 
+    /// <summary>The files whose objects this cluster has written.</summary>
+    public async Task<IAsyncEnumerable<StoredFile>> OwnAsync()
+    {
+        var (isOwn, values) = await contents.Owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        return WhereAsync(isOwn, values);
+    }
+
     /// <summary>The ids of the files that have neither an object nor a piece, as after their store was forgotten.</summary>
     public IAsyncEnumerable<string> WithoutContentAsync() => WhereAsync($"o.id IS NULL AND {PiecesFound} = 0", []).Select(file => file.Id);
 
@@ -91,6 +98,15 @@ internal sealed class FileInventory(FileContents contents)
             row => (row.GetString(0), row.GetString(1)), ("file", file.Id)).ConfigureAwait(false);
         if (file.Store != DatabaseFileStore.Called) copies.Add((DatabaseFileStore.Called, file.Id));
         return copies;
+    }
+
+    /// <summary>For each store with files that another database has adopted, the text that says so.</summary>
+    public async Task<List<string>> RetirementsAsync()
+    {
+        if (contents.Stores.Others.Count == 0) return [];
+        var use = await UseAsync().ConfigureAwait(false);
+        var stores = contents.Stores.Others.Where(store => use.Exists(used => used.Store == store.Name && used.Files > 0));
+        return [.. (await Task.WhenAll(stores.Select(store => store.RetirementAsync())).ConfigureAwait(false)).OfType<string>()];
     }
 
     /// <summary>Throws if a store with files of this user has failed.</summary>

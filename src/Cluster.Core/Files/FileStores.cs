@@ -61,6 +61,27 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     public string? FaultOf(string name) =>
         Find(name) is null ? $"The file store '{name}' is not configured here; {Advice} {ForgetAdvice(name)}" : null;
 
+    /// <summary>After an adoption, retires the former database in each store. Returns why that has failed in some.</summary>
+    public async Task<List<string>> InheritAsync()
+    {
+        List<string> faults = [];
+        var marked = await tables.ReadAsync($"SELECT store FROM {tables.Markers}", row => row.GetString(0)).ConfigureAwait(false);
+        foreach (var name in marked.Where(PlainName.Is).Union(_others.Keys))
+        {
+            try
+            {
+                await ((GuardedFileStore)Named(name)).InheritAsync().ConfigureAwait(false);
+            }
+            catch (HostException cause) when (cause.FileStore is not null)
+            {
+                faults.Add($"The former database can still delete in the store '{name}'. If that is in use, run files adopt with it. "
+                    + cause.Message);
+            }
+        }
+
+        return faults;
+    }
+
     public static string ForgetAdvice(string name) => $"If it is gone for good, run: actorcluster files forget {name}";
 
     public void Dispose() => (_s3 as IDisposable)?.Dispose();

@@ -18,6 +18,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
 
     private readonly Lock _lock = new();
     private readonly StoreMarker _marker = new(store, tables, owners);
+    private readonly StoreHeir _heir = new(store, tables);
     private Task? _probe;
     private volatile string? _probeFault;
     private volatile Fault? _fault;
@@ -69,7 +70,30 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     {
         var key = "";
         await GuardAsync("marker", async () => key = await _marker.WriteAsync().ConfigureAwait(false), default).ConfigureAwait(false);
-        return () => _marker.RecordAsync(key);
+        return async () =>
+        {
+            await GuardAsync("heir", _heir.SucceedAsync, default).ConfigureAwait(false);
+            await _marker.RecordAsync(key).ConfigureAwait(false);
+        };
+    }
+
+    /// <summary>Retires every other database that uses it.</summary>
+    public async Task InheritAsync()
+    {
+        if (await _marker.RecordedAsync().ConfigureAwait(false) is not null) await ProbeAsync().ConfigureAwait(false);
+        await GuardAsync("heir", _heir.BecomeAsync, default).ConfigureAwait(false);
+    }
+
+    /// <summary>Why this database may delete nothing in it; null if it may.</summary>
+    public async Task<string?> RetirementAsync()
+    {
+        var isRetired = false;
+        await GuardAsync(
+            "heir", async () => isRetired = await _heir.IsAnotherAsync().WaitAsync(s_answersWithin).ConfigureAwait(false), default)
+            .ConfigureAwait(false);
+        return !isRetired ? null
+            : $"Another database has adopted the file store '{Name}', so this one is retired and deletes nothing there. Use that "
+                + "database. Only if it is gone for good, run with this one and its stores: actorcluster files adopt";
     }
 
     public async Task WriteAsync(string key, Stream content, long length, CancellationToken cancel)
@@ -99,6 +123,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     public async Task DeleteAsync(string key, CancellationToken cancel)
     {
         await ProbeAsync().ConfigureAwait(false);
+        if (await RetirementAsync().ConfigureAwait(false) is { } retired) throw HostException.OfFileStore(Name, retired);
         await GuardAsync(key, () => store.DeleteAsync(Checked(key), cancel).WaitAsync(4 * s_answersWithin, cancel), cancel, "delete")
             .ConfigureAwait(false);
     }
@@ -137,7 +162,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             FaultPoints.Pass("after store", key);
             if (onOneObject is not null && _fault?.Of == (onOneObject, key)) _fault = null;
         }
-        catch (Exception cause) when (cause is not (UploadException or DownloadException))
+        catch (Exception cause) when (cause is not (UploadException or DownloadException or HostException))
         {
             cancel.ThrowIfCancellationRequested();
 

@@ -29,7 +29,9 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
                 .ConfigureAwait(false))[0];
         if (mayMark && isUnused)
         {
-            var key = await WriteAsync(await HasOthersObjectsAsync().ConfigureAwait(false) ? OfUsedStore : Plain).ConfigureAwait(false);
+            var isUsed = await HasOthersObjectsAsync().ConfigureAwait(false);
+            var key = await WriteAsync(isUsed ? OfUsedStore : Plain).ConfigureAwait(false);
+            if (!isUsed) await new StoreHeir(store, tables).SucceedAsync().ConfigureAwait(false);
             await RecordAsync(key, unused, values).ConfigureAwait(false);
             recorded = await RecordedAsync().ConfigureAwait(false);
             if (await IsThereAsync(recorded).ConfigureAwait(false)) return;

@@ -40,7 +40,11 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         var isUpload = $"EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file AND f.message < 0)"
             + $" OR (o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", FileContents.WriteMax)})";
         var isKnown = $"{isOwn} OR {tables.IsNeeded} OR {isUpload}";
-        await foreach (var key in UnlessAsync(store, isKnown, values, cancel).ConfigureAwait(false)) yield return key;
+        await foreach (var key in UnlessAsync(store, isKnown, values, cancel).ConfigureAwait(false))
+        {
+            // An object that was deleted between the listing and the query looks like a stray.
+            if (await IsThereAsync(store, key, cancel).ConfigureAwait(false)) yield return key;
+        }
     }
 
     /// <summary>The objects that this cluster has not written, also if it reads them. It needs no marker.</summary>
@@ -56,18 +60,19 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         UnlessAsync(store, "TRUE", [], cancel);
 
     /// <summary>
-    /// A warning for a store that has strays; else null. It lists the store again after a day, once they are gone, and once the store
-    /// has been marked anew.
+    /// A warning for a store that has strays or another heir; else null. It lists the store again after a day, once they are gone, and
+    /// once the store has been marked anew.
     /// </summary>
     public async Task<string?> WarningAsync(GuardedFileStore store, CancellationToken cancel)
     {
+        if (await store.RetirementAsync().ConfigureAwait(false) is { } retired) return retired;
         var marker = await store.RecordedMarkerAsync().ConfigureAwait(false);
         if (!_counted.TryGetValue(store.Name, out var census) || Stopwatch.GetElapsedTime(census.At) > s_countHolds
             || census.Marker != marker
             || (census.Example is { } example && !await IsThereAsync(store, example, cancel).ConfigureAwait(false)))
         {
             census = _counted[store.Name] = new Census(
-                await SearchAsync(store, cancel).ConfigureAwait(false), marker, Stopwatch.GetTimestamp());
+                await InAsync(store, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false), marker, Stopwatch.GetTimestamp());
         }
 
         return census.Example is null ? null
@@ -119,17 +124,6 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         {
             return true;
         }
-    }
-
-    private async Task<string?> SearchAsync(GuardedFileStore store, CancellationToken cancel)
-    {
-        await foreach (var key in InAsync(store, cancel).ConfigureAwait(false))
-        {
-            // An object that was deleted between the listing and the query looks like a stray.
-            if (await IsThereAsync(store, key, cancel).ConfigureAwait(false)) return key;
-        }
-
-        return null;
     }
 
     /// <summary>The store's keys, but for those whose row <c>o</c> meets a condition.</summary>

@@ -23,7 +23,7 @@ internal sealed class SweepFailures
         if (_stores.Count > 0)
         {
             var (store, failure) = _stores.First();
-            var hasAdvice = failure.Message.Contains("files forget", StringComparison.Ordinal);
+            var hasAdvice = failure.Message.Contains("actorcluster files", StringComparison.Ordinal);
             throw HostException.OfFileStore(store, hasAdvice ? failure.Message : $"{failure.Message} {FileStores.ForgetAdvice(store)}");
         }
 

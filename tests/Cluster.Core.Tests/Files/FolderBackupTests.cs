@@ -317,7 +317,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await site.SendAsync(5);
         await site.RunAsync("backup", site.Backups, "--without-files");
         var (_, said) = await NewSite(change: Elsewhere).ToolAsync("restore", Directory.GetDirectories(site.Backups).Single(), "--adopt");
-        Assert.Contains("Give that one, since the backup has no files.", said, StringComparison.Ordinal);
+        Assert.Contains("Give that one. The backup has no files.", said, StringComparison.Ordinal);
 
         var empty = NewSite();
         await File.WriteAllBytesAsync(empty.Database, []);

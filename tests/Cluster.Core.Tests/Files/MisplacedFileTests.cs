@@ -92,6 +92,45 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         await restored.ExpectToolAsync(["restore", backup, "--adopt"], 0, "files forget s3");
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_second_run_of_a_restore_copies_again_what_was_lost_or_damaged_since_the_first(bool isLost)
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        var backup = await site.BackUpAsync();
+        FileStoreOptions options = null!;
+        var restored = NewSite(change: given => Elsewhere(options = given));
+        await Task.Run(async () =>
+        {
+            FaultPoints.Inject(point => point.Subject.Contains("SET at = 0", StringComparison.Ordinal) ? new IOException("Cut.") : null);
+            await restored.ExpectToolAsync(["restore", backup], 1, "Run restore again");
+        });
+        var written = Directory.GetFiles(options.Folder, "*", SearchOption.AllDirectories)
+            .Single(path => Path.GetFileName(path).Length == 32);
+        if (isLost) File.Delete(written);
+        else await File.WriteAllBytesAsync(written, new byte[5]);
+
+        await restored.RunAsync("restore", backup);
+
+        await restored.StartAsync();
+        await restored.ExpectAsync(file.Id, 5);
+    }
+
+    [Fact]
+    public async Task An_adopting_restore_names_the_way_out_if_a_store_of_its_backup_is_gone()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        var backup = await site.BackUpAsync();
+        var restored = NewSite("database", options => options.Folder = "");
+
+        await restored.ExpectToolAsync(["restore", backup, "--adopt"], 1, "'folder'", "without --adopt");
+
+        await restored.RunAsync("restore", backup);
+    }
+
     [Fact]
     public async Task A_restore_adopts_a_store_also_from_a_backup_before_its_first_object()
     {

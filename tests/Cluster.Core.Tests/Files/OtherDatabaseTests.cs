@@ -1,5 +1,7 @@
 using ActorCluster.Background;
 using ActorCluster.Common;
+using ActorCluster.Entities;
+using ActorCluster.Files;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files;
@@ -22,6 +24,58 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await site.ExpectToolAsync(["files", "prune", "--yes", "--despite-earlier-use"], 0, "pruned: 1 files");
         await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 0 files");
         await site.ExpectAsync(own.Id, 6);
+    }
+
+    [Theory]
+    [InlineData("restore")]
+    [InlineData("dump")]
+    public async Task A_database_whose_store_another_has_adopted_deletes_nothing_there_until_it_adopts_it_again(string way)
+    {
+        var retired = await NewSite().StartAsync();
+        var first = await retired.SendAsync(5);
+        var backup = await retired.BackUpAsync();
+        await retired.Node.StopAsync();
+        var heir = NewSite();
+        if (way == "restore") await heir.RunAsync("restore", backup, "--adopt");
+        else await retired.AskAsync($"VACUUM INTO '{heir.Database}'");
+        await heir.StartAsync();
+        if (way == "dump") await heir.RunAsync("files", "adopt", "--yes");
+        var later = await heir.SendAsync(6);
+
+        await retired.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "has adopted");
+        await retired.ExpectToolAsync(["backup", retired.Backups, "--keep", "1"], 1, "has adopted");
+        Assert.True(Directory.Exists(backup));
+        await retired.StartAsync();
+        await retired.Rooms.DeleteAsync("lobby", "ann", first.Seq);
+        await retired.WarnsAsync("has adopted");
+        await Assert.ThrowsAsync<HostException>(retired.TidyAsync);
+
+        await heir.ExpectAsync(first.Id, 5);
+        await heir.ExpectAsync(later.Id, 6);
+        await heir.RunAsync("files", "prune", "--yes");
+        await retired.RunAsync("files", "adopt", "--yes");
+        await retired.TidyAsync();
+        await heir.ExpectToolAsync(["files", "prune", "--yes", "--despite-lost-files"], ExitCodes.Refused, "has adopted");
+    }
+
+    [Fact]
+    public async Task A_backup_from_before_the_store_retires_its_user_and_a_new_database_takes_the_store_once_it_is_empty()
+    {
+        FileStoreOptions options = null!;
+        var retired = await NewSite("database", given => (options = given).Folder = "").StartAsync();
+        var backup = await retired.BackUpAsync();
+        (options.Store, options.Folder) = ("folder", Share);
+        await retired.RestartAsync();
+        await retired.SendAsync(5);
+        await retired.Node.StopAsync();
+
+        await NewSite().RunAsync("restore", backup, "--adopt");
+
+        await retired.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "has adopted");
+        File.Delete(OnlyObject);
+        var fresh = await NewSite().StartAsync();
+        await fresh.SendAsync(6);
+        await fresh.RunAsync("files", "prune", "--yes");
     }
 
     [Fact]
