@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorCluster.Diagnostics;
 using ActorCluster.Files;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
@@ -75,7 +74,7 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
         var copy = Manifest.CopyIn(folder, store.Schema);
         var rows = await BackupMethod.For(store.IsPostgres).CopyAsync(source, copy, cancel).ConfigureAwait(false);
         var lostEvents = rows.ContainsKey(JournalSchema.Journal) && rows.ContainsKey(JournalSchema.Snapshots)
-            ? await StoreChecks.Of(source.Db, store).LostEventsAsync().ConfigureAwait(false)
+            ? await JournalGaps.LostEventsAsync(source.Db, store).ConfigureAwait(false)
             : 0;
 
         var listHash = inside is null ? null : await DatabaseFileList.WriteAsync(folder, inside, sound, cancel).ConfigureAwait(false);

@@ -15,25 +15,11 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
         ("ac_cluster", "one"), ("ac_life", "id"), ("ac_controller", "name"), ("ac_lease", "name"), ("ac_member", "room, user_name"),
     ];
 
-    private static readonly (string, object?) s_rehearsal = ("rehearsal", "room/\u0001%");
-
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
     protected StoreSession Db { get; } = db;
 
     protected StoreAddress Store { get; } = store;
-
-    private string RoomsWithGaps => $"""
-        SELECT id, max(low) AS low, max(high) AS high, max(events) AS events, max(saved) AS saved FROM (
-            SELECT persistence_id AS id, min(sequence_number) AS low, max(sequence_number) AS high,
-                count(DISTINCT sequence_number) AS events, 0 AS saved
-            FROM {_journal} GROUP BY 1
-            UNION ALL SELECT persistence_id, 0, 0, 0, max(sequence_number) FROM {Store.Table(JournalSchema.Snapshots)} GROUP BY 1) kept
-        WHERE (id LIKE 'room/%' OR id LIKE 'private/%' OR id LIKE 'direct/%' OR id LIKE 'conference/%') AND id NOT LIKE @rehearsal
-        GROUP BY id
-        HAVING max(kept.events) <> max(kept.high) - max(kept.low) + 1 OR max(kept.saved) > max(kept.high)
-            OR max(kept.low) > max(kept.saved) + 1
-        """;
 
     public static StoreChecks Of(StoreSession db, StoreAddress store) =>
         store.IsPostgres ? new PostgresStoreChecks(db, store) : new SqliteStoreChecks(db, store);
@@ -84,22 +70,11 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
         GROUP BY 1 ORDER BY 1 LIMIT {Finding.ToldMax}
         """, ("newest", newest));
 
-    /// <summary>Rooms with a hole in their history, or with a snapshot that their journal does not meet. Reads all events.</summary>
-    /// <remarks>Not a program's own actors: they may skip a number, and delete what they like.</remarks>
+    /// <summary>The rooms of <see cref="JournalGaps"/>. Reads all events.</summary>
     public Task<List<Finding>> GapsAsync() => Db.ReadAsync(
         row => new Finding(Finding.LostEvents, IsFault: true,
             $"{row.GetString(0)} has lost events: there are {row.GetInt64(3)} from {row.GetInt64(1)} to {row.GetInt64(2)}, and its snapshot holds {row.GetInt64(4)}. Restore a backup."),
-        $"{RoomsWithGaps} ORDER BY id LIMIT {Finding.ToldMax}", s_rehearsal);
-
-    /// <summary>How many events those rooms lack in all.</summary>
-    public Task<long> LostEventsAsync() => Db.CountAsync(
-        $"""
-        SELECT CAST(coalesce(sum(
-            CASE WHEN events = 0 THEN 0 ELSE high - low + 1 - events END
-            + {Store.Sql.Greatest}(saved - high, 0) + {Store.Sql.Greatest}(low - saved - 1, 0)), 0) AS BIGINT)
-        FROM ({RoomsWithGaps}) gaps
-        """,
-        s_rehearsal);
+        $"{JournalGaps.Rooms(Store)} ORDER BY id LIMIT {Finding.ToldMax}", JournalGaps.Rehearsal);
 
     /// <summary>Reads all data. Damage is returned, or thrown by the driver.</summary>
     protected abstract Task<List<Finding>> ReadAllAsync();
