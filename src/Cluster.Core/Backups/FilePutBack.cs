@@ -24,6 +24,9 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     /// <summary>Files without a hash that it replaces if they differ, although the damage may be the backup's.</summary>
     public IReadOnlySet<string> Replaceable { get; init; } = new HashSet<string>();
 
+    /// <summary>A restore, which compares no contents, has only its own backup.</summary>
+    private string NoCopy => ComparesContents ? "No backup has a sound copy." : "This backup has no sound copy.";
+
     private List<StoredFile> StillLost => [.. _lost.Values.Select(lost => lost.File)];
 
     /// <exception cref="HostException">The database or a store has failed.</exception>
@@ -55,7 +58,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
                 : contents.TryReadAsync(file, 0, CompareWithBackupAsync, cancel);
             var problem = await check.ConfigureAwait(false);
             if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
-                _lost[file.Id] = (file, $"{problem ?? file.Damaged} No backup has a sound copy.");
+                _lost[file.Id] = (file, $"{problem ?? file.Damaged} {NoCopy}");
             else if (isChanged)
                 tally.Skip($"{file.Damaged} If its download is damaged, add: --replace-changed {file.Id}");
 

@@ -61,7 +61,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     public string? FaultOf(string name) =>
         Find(name) is null ? $"The file store '{name}' is not configured here; {Advice} {ForgetAdvice(name)}" : null;
 
-    /// <summary>After an adoption, retires the former database in each store. Returns why that has failed in some.</summary>
+    /// <summary>After an adoption, retires the former database in each store. Returns why not, for some.</summary>
     public async Task<List<string>> InheritAsync()
     {
         List<string> faults = [];
@@ -70,7 +70,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
         {
             try
             {
-                await ((GuardedFileStore)Named(name)).InheritAsync().ConfigureAwait(false);
+                if (await ((GuardedFileStore)Named(name)).InheritAsync().ConfigureAwait(false) is { } why) faults.Add(why);
             }
             catch (HostException cause) when (cause.FileStore is not null)
             {

@@ -77,11 +77,18 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         };
     }
 
-    /// <summary>Retires every other database that uses it.</summary>
-    public async Task InheritAsync()
+    /// <summary>Retires every other database that uses it, unless it may be an unrelated cluster's. Returns that reason, or null.</summary>
+    public async Task<string?> InheritAsync()
     {
-        if (await _marker.RecordedAsync().ConfigureAwait(false) is not null) await ProbeAsync().ConfigureAwait(false);
+        if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } marker)
+            return $"This database has never used the store '{Name}', so no other is retired there.";
+        await ProbeAsync().ConfigureAwait(false);
+
+        // A database that is retired there must still have a way out.
+        if (StoreMarker.IsOfUsedStore(marker) && await RetirementAsync().ConfigureAwait(false) is null)
+            return $"The store '{Name}' had objects before this database began to use it, so no other is retired there.";
         await GuardAsync("heir", _heir.BecomeAsync, default).ConfigureAwait(false);
+        return null;
     }
 
     /// <summary>Why this database may delete nothing in it; null if it may.</summary>

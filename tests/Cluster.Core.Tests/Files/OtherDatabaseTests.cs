@@ -1,7 +1,6 @@
 using ActorCluster.Background;
 using ActorCluster.Common;
 using ActorCluster.Entities;
-using ActorCluster.Files;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files;
@@ -59,22 +58,34 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
     }
 
     [Fact]
-    public async Task A_backup_from_before_the_store_retires_its_user_and_a_new_database_takes_the_store_once_it_is_empty()
+    public async Task An_adoption_retires_nobody_in_a_store_that_the_adopting_database_has_never_used()
     {
-        FileStoreOptions options = null!;
-        var retired = await NewSite("database", given => (options = given).Folder = "").StartAsync();
-        var backup = await retired.BackUpAsync();
-        (options.Store, options.Folder) = ("folder", Share);
-        await retired.RestartAsync();
-        await retired.SendAsync(5);
-        await retired.Node.StopAsync();
+        var unrelated = await NewSite().StartAsync();
+        await unrelated.SendAsync(5);
+        var backup = await (await NewSite("database", options => options.Folder = "").StartAsync()).BackUpAsync();
+        var restored = NewSite();
 
-        await NewSite().RunAsync("restore", backup, "--adopt");
+        await restored.ExpectToolAsync(["restore", backup, "--adopt"], 0, "has never used the store 'folder'");
+        await restored.ExpectToolAsync(["files", "adopt", "--yes"], 0, "has never used the store 'folder'");
+        await restored.StartAsync();
+        await restored.MarkedAsync();
+        await restored.ExpectToolAsync(["files", "adopt", "--yes"], 0, "had objects before");
 
-        await retired.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "has adopted");
+        await unrelated.RunAsync("backup", unrelated.Backups);
+    }
+
+    [Fact]
+    public async Task A_new_database_takes_an_adopted_store_once_that_is_empty()
+    {
+        var former = await NewSite().StartAsync();
+        await former.SendAsync(5);
+        await former.RunAsync("files", "adopt", "--yes");
+        await former.Node.StopAsync();
         File.Delete(OnlyObject);
+
         var fresh = await NewSite().StartAsync();
         await fresh.SendAsync(6);
+
         await fresh.RunAsync("files", "prune", "--yes");
     }
 
