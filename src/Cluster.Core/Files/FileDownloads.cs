@@ -12,7 +12,7 @@ internal sealed class FileDownloads(FileContents contents)
         if (!contents.Lost.Has(file) && await contents.OpenAsync(file, offset, length, cancel).ConfigureAwait(false) is { } part)
             return part;
         var content = await contents.OpenAsync(file, 0, offset + length, cancel).ConfigureAwait(false)
-            ?? await OpenFormerCopyAsync(file, offset + length, cancel).ConfigureAwait(false);
+            ?? await OpenFormerCopyAsync(file, offset + length, skipsFailures: true, cancel).ConfigureAwait(false);
         if (content is null) return null;
         try
         {
@@ -27,9 +27,10 @@ internal sealed class FileDownloads(FileContents contents)
     }
 
     /// <summary>Whether the newest of its former copies is whole, and has its hash.</summary>
+    /// <exception cref="HostException">A store that may have one cannot be read.</exception>
     public async Task<bool> HasSoundFormerCopyAsync(StoredFile file, CancellationToken cancel)
     {
-        await using var copy = await OpenFormerCopyAsync(file.Id, file.Bytes, cancel).ConfigureAwait(false);
+        await using var copy = await OpenFormerCopyAsync(file.Id, file.Bytes, skipsFailures: false, cancel).ConfigureAwait(false);
         try
         {
             if (copy is not null) await copy.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel).ConfigureAwait(false);
@@ -42,7 +43,7 @@ internal sealed class FileDownloads(FileContents contents)
     }
 
     /// <summary>The tool may have written the new copy where nodes do not look, as into an old copy of the folder.</summary>
-    private async Task<ForwardStream?> OpenFormerCopyAsync(string id, long length, CancellationToken cancel)
+    private async Task<ForwardStream?> OpenFormerCopyAsync(string id, long length, bool skipsFailures, CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);
         if (await inventory.FindAsync(id).ConfigureAwait(false) is not { } file) return null;
@@ -53,7 +54,7 @@ internal sealed class FileDownloads(FileContents contents)
                 if (await contents.Stores.Recorded(store).OpenAsync(key, 0, length, cancel).ConfigureAwait(false) is { } copy)
                     return new DownloadStream(copy, length, store, length == file.Bytes ? file.Sha256 : "");
             }
-            catch (HostException cause) when (cause.FileStore is not null)
+            catch (HostException cause) when (skipsFailures && cause.FileStore is not null)
             {
                 // That store has a warning of its own.
             }

@@ -147,6 +147,21 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     }
 
     [Fact]
+    public async Task A_file_is_not_given_up_while_the_store_of_its_former_copy_is_away()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        await site.RunAsync("files", "move", "--to", "database");
+        await site.AskAsync("DELETE FROM ac_file_part");
+        Directory.Move(Share, $"{Share} away");
+
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "'folder'");
+
+        Directory.Move($"{Share} away", Share);
+        await site.ExpectAsync(file.Id, 5);
+    }
+
+    [Fact]
     public async Task A_client_learns_which_store_fails_and_neither_its_path_nor_a_command()
     {
         var site = await NewSite().StartAsync();
