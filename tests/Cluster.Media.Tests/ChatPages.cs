@@ -117,7 +117,10 @@ internal static class ChatPages
             }
             """, Picture);
         await bob.GetByLabel("Do not send wrong.png").ClickAsync();
+        await ann.RouteAsync("**/*", route => route.Request.ResourceType == "image" ? route.AbortAsync() : route.ContinueAsync());
         await bob.PressAsync("#text", "Enter");
+        await Expect(ann.Locator("#log .file:has-text('right.png')")).ToContainTextAsync("The picture cannot be loaded.");
+        await ann.UnrouteAllAsync();
         await Expect(ann.Locator("#log .file:has-text('right.png') img")).ToHaveJSPropertyAsync("naturalWidth", 1);
         await Expect(ann.Locator("#log .file:has-text('wrong.png')")).ToHaveCountAsync(0);
         await Expect(bob.Locator("#log .chip")).ToHaveCountAsync(0);

@@ -72,6 +72,7 @@ internal static class BackupVerbs
                 .. spared.Select(old => $"kept: {old.Folder}, because {old.Why}"),
                 .. made.IsStale ? (string[])[Stale] : [],
                 .. retired,
+                .. tally.Notes,
                 .. shelf.Warnings,
                 .. shelf.DatedAfter(made.Manifest.MadeAt),
                 .. ((string?[])[given.GetValue(Keep) is null ? null : shelf.OfOtherOrigins(made), made.OtherSchemas]).OfType<string>(),
@@ -138,7 +139,7 @@ internal static class BackupVerbs
         if (given.GetValue(Adopt))
         {
             await error.WriteLineAsync(
-                $"the stores are adopted, and {restore.Tally.Files:N0} missing files were put back. "
+                $"the backup's objects are adopted, and {restore.Tally.Files:N0} missing files were put back. "
                 + (restore.Tally.Skipped == 0
                     ? "To delete what was uploaded after the backup, run with the restored database: actorcluster files prune"
                     : "If files were moved after the backup, run put-back with their new store too, or restore a later backup"))

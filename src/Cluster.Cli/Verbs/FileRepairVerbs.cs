@@ -1,10 +1,8 @@
 using System.CommandLine;
-using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using ActorCluster.Backups;
-using ActorCluster.Entities;
 using ActorCluster.Files;
-using static ActorCluster.Cli.Verbs.FileVerb;
+using static ActorCluster.Cli.Verbs.FileVerbSupport;
 
 namespace ActorCluster.Cli.Verbs;
 
@@ -69,89 +67,39 @@ internal static class FileRepairVerbs
     {
         var ids = given.GetRequiredValue(s_ids).Select(id => id.Trim().ToLowerInvariant()).Distinct().ToList();
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
-        var (tally, lost) = (new FileTally(), new List<StoredFile>());
+        var tally = new FileTally();
+        var giveUp = new FileGiveUp(contents, tally);
+        tally.Begin("looking for lost files");
         await new LongWork(given, tally, Resume) { HasBegun = () => tally.Files > 0 }.RunAsync(async stop =>
         {
-            tally.Begin("looking for lost files");
-            lost = await LostAmongAsync(contents, ids, stop).ToListAsync(stop).ConfigureAwait(false);
-            foreach (var file in lost.Where(_ => given.GetValue(Yes)))
-            {
-                await contents.Sweeper.GiveUpAsync(file.Id).ConfigureAwait(false);
-                tally.Count(file.Bytes);
-            }
+            if (await giveUp.ChooseAsync(ids.Contains(FilePutBack.All) ? null : ids, stop).ConfigureAwait(false) is { } why)
+                throw new RefusalException(why);
+            if (given.GetValue(Yes)) await giveUp.RunAsync().ConfigureAwait(false);
         }).ConfigureAwait(false);
-        if (lost.Count > tally.Files)
+        if (giveUp.Count > tally.Files)
         {
             throw new RefusalException(
-                $"{lost.Count:N0} files would be deleted for good, and put-back could not bring them back. If users can still download "
-                + "them, the tool has another store than the nodes. Confirm with --yes.");
+                $"{giveUp.Count:N0} files would be deleted for good, and put-back could not bring them back. If users can still "
+                + "download them, the tool has another store than the nodes. Confirm with --yes.");
         }
 
         return Told(given, tally, new JsonObject { ["givenUp"] = tally.Files }, "given up", "");
     }
 
-    /// <summary>All are only those whose loss the database itself shows, since the tool may have an old copy of a store.</summary>
-    private static async IAsyncEnumerable<StoredFile> LostAmongAsync(
-        FileContents contents, List<string> ids, [EnumeratorCancellation] CancellationToken cancel)
-    {
-        var inventory = new FileInventory(contents);
-        if (ids.Contains(FilePutBack.All)) ids = await inventory.WithoutContentAsync().ToListAsync(cancel).ConfigureAwait(false);
-        foreach (var id in ids)
-        {
-            var file = await inventory.FindAsync(id).ConfigureAwait(false)
-                ?? throw new RefusalException($"there is no file '{id}'. To list the lost ones, run: actorcluster check --contents");
-            if (await contents.CompareAsync(file, cancel).ConfigureAwait(false) is var problem && !file.IsLoss(problem))
-                throw new RefusalException(problem is null ? $"the file {id} is sound." : $"{problem} It may be sound: remove that cause.");
-            if (await new FileDownloads(contents).HasSoundFormerCopyAsync(file, cancel).ConfigureAwait(false))
-                throw new RefusalException($"the file {id} has a sound copy from before a move. Run: actorcluster files put-back");
-            yield return file;
-        }
-    }
-
     private static async Task<int> PruneAsync(ParseResult given, FileContents contents, CancellationToken cancel)
     {
         if (contents.Stores.Others.Count == 0) throw new RefusalException("name the store, as in --files Folder=/mnt/chat.");
-        if (await contents.Owners.HasForeignAsync().ConfigureAwait(false))
+        var (tally, isConfirmed) = (new FileTally(), given.GetValue(Yes));
+        var prune = new FilePrune(contents, tally)
         {
-            throw new RefusalException(
-                "this database is a copy or a restore, so this could delete the original's files. If that cluster is gone for good, "
-                + "first run: actorcluster files adopt");
-        }
-
-        foreach (var store in contents.Stores.Others)
-        {
-            if (await store.RetirementAsync().ConfigureAwait(false) is { } retired) throw new RefusalException(retired);
-        }
-
-        var used = await contents.Stores.Others.ToAsyncEnumerable()
-            .Where(async (store, _) => StoreMarker.IsOfUsedStore(await store.RecordedMarkerAsync().ConfigureAwait(false)))
-            .ToListAsync(cancel).ConfigureAwait(false);
-        if (used is [var first, ..] && !given.GetValue(s_despiteEarlier)) throw new RefusalException(StrayObjects.OfEarlierUse(first.Name));
-        var tally = new FileTally();
-        var isConfirmed = given.GetValue(Yes);
+            DespiteEarlierUse = given.GetValue(s_despiteEarlier),
+            DespiteLostFiles = given.GetValue(s_despiteLost),
+        };
         tally.Begin("looking for objects that the database does not know");
         await new LongWork(given, tally, Resume) { HasBegun = () => isConfirmed }.RunAsync(async stop =>
         {
-            if (!given.GetValue(s_despiteLost)) await RejectIfLostAsync(contents, stop).ConfigureAwait(false);
-            foreach (var store in contents.Stores.Others)
-            {
-                await foreach (var key in contents.Strays.InAsync(store, stop).ConfigureAwait(false))
-                {
-                    try
-                    {
-                        if (isConfirmed) await store.DeleteAsync(key, stop).ConfigureAwait(false);
-                        tally.Count(bytes: 0);
-                    }
-                    catch (HostException cause) when (cause.IsOfOneObject)
-                    {
-                        tally.Skip(cause.Message);
-                    }
-                }
-            }
-
-            // A new marker no longer tells of the earlier use.
-            foreach (var store in used.Where(_ => isConfirmed && tally.Skipped == 0))
-                await (await store.BeginMarkingAsync().ConfigureAwait(false))().ConfigureAwait(false);
+            if (await prune.ObstacleAsync(stop).ConfigureAwait(false) is { } why) throw new RefusalException(why);
+            await prune.RunAsync(isConfirmed, stop).ConfigureAwait(false);
         }).ConfigureAwait(false);
         if (!isConfirmed && tally.Files > 0)
         {
@@ -159,18 +107,7 @@ internal static class FileRepairVerbs
                 $"{tally.Files:N0} objects would be deleted for good. No other cluster may use these stores. Confirm with --yes.");
         }
 
-        return Told(given, tally, new JsonObject { ["pruned"] = tally.Files, ["left"] = tally.Skipped }, "pruned", "objects are left.");
-    }
-
-    /// <summary>A move gives an object a new key. So after a restore from before it, an unknown object may be a file's only copy.</summary>
-    private static async Task RejectIfLostAsync(FileContents contents, CancellationToken cancel)
-    {
-        await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
-        {
-            if (await contents.CheckAsync(file, cancel).ConfigureAwait(false) is not { } problem) continue;
-            throw new RefusalException(
-                $"{problem} If it was moved after the last restore's backup, an unknown object is its only copy. Run put-back with "
-                + "all stores, or restore a later backup; to give them up, add --despite-lost-files.");
-        }
+        var json = new JsonObject { ["pruned"] = tally.Files, ["left"] = tally.Skipped };
+        return Told(given, tally, json, isConfirmed ? "pruned" : "to prune", "objects are left.");
     }
 }

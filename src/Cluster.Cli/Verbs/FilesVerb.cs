@@ -5,7 +5,7 @@ using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Files;
 using ActorCluster.Membership;
-using static ActorCluster.Cli.Verbs.FileVerb;
+using static ActorCluster.Cli.Verbs.FileVerbSupport;
 
 namespace ActorCluster.Cli.Verbs;
 
@@ -103,7 +103,7 @@ internal static class FilesVerb
         {
             if (await NodeWithoutAsync(contents, FileStores.Capability).ConfigureAwait(false) is { } node)
                 throw new RefusalException($"{node} runs a version that reads files only from the database. Update it first.");
-            await other.ProbeAsync().ConfigureAwait(false);
+            await other.ExpectChangeableAsync().ConfigureAwait(false);
         }
 
         if (await NodeWithoutAsync(contents, TaskPlacement.Capability).ConfigureAwait(false) is { } older)

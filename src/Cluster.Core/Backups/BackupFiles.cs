@@ -152,12 +152,26 @@ internal sealed class BackupFiles(string folder)
     {
         var path = PathOf(file.Id);
         var isCopied = false;
-        if (await contents.TryReadAsync(file, 0, WriteAsync, cancel).ConfigureAwait(false) is { } problem) tally.Skip(problem);
-        var hash = isCopied ? Manifest.HashOf(path) : "";
+        var hash = "";
+        var problem = await contents.TryReadAsync(file, 0, WriteAsync, cancel).ConfigureAwait(false);
         if (isCopied && !Known.Accepts(file, hash))
         {
+            // No node notices this of a file without a hash, so a former copy must not hide it.
             tally.Skip(file.Damaged);
             isCopied = false;
+        }
+        else if (problem is not null)
+        {
+            var spares = new SpareCopies(contents) { HashOf = Known.Of };
+            if (await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is { } former
+                && await spares.TryReadAsync(former, WriteAsync, cancel).ConfigureAwait(false))
+            {
+                tally.Note($"{problem} The backup has its copy from before a move. To repair the store, run: actorcluster files put-back");
+            }
+            else
+            {
+                tally.Skip(problem);
+            }
         }
 
         if (!isCopied)
@@ -172,7 +186,7 @@ internal sealed class BackupFiles(string folder)
         async Task WriteAsync(Stream content)
         {
             await Disk.WriteAsync(path, content, file.Bytes, cancel).ConfigureAwait(false);
-            isCopied = true;
+            (hash, isCopied) = (Manifest.HashOf(path), true);
         }
     }
 }

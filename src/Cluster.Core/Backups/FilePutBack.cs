@@ -16,6 +16,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     public const string All = "all";
 
     private readonly Dictionary<string, (StoredFile File, string Why)> _lost = [];
+    private readonly Dictionary<string, IFileStore> _targets = [];
     private FileHashes _known = FileHashes.None;
 
     /// <summary>Whether it reads each file whole, to find those that are damaged. Otherwise it reads the last byte.</summary>
@@ -39,9 +40,9 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         // The plain copies come first: they have a hash of their own, and need no program of PostgreSQL.
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromFolderAsync(backup, cancel).ConfigureAwait(false);
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromDatabaseAsync(backup, cancel).ConfigureAwait(false);
-        foreach (var file in StillLost) await FromFormerCopyAsync(file, cancel).ConfigureAwait(false);
-        foreach (var store in contents.Stores.Others) await FromUnknownObjectsAsync(store, cancel).ConfigureAwait(false);
-        foreach (var (_, why) in _lost.Values) tally.Skip(why);
+        var spares = new SpareCopies(contents) { HashOf = _known.Of };
+        await FromStoresAsync(spares, cancel).ConfigureAwait(false);
+        foreach (var (file, why) in _lost.Values) tally.Skip($"{why} {spares.DoubtAbout(file)}".TrimEnd());
     }
 
     private async Task FindLostAsync(CancellationToken cancel)
@@ -91,78 +92,52 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             await PutBackAsync(file, content, cancel).ConfigureAwait(false);
     }
 
-    private async Task FromFormerCopyAsync(StoredFile file, CancellationToken cancel)
+    private async Task FromStoresAsync(SpareCopies spares, CancellationToken cancel)
     {
-        foreach (var (store, key) in await new FileInventory(contents).FormerCopiesAsync(file).ConfigureAwait(false))
+        foreach (var file in StillLost)
         {
-            if (_lost.ContainsKey(file.Id)) await FromObjectAsync(file, store, key, null, cancel).ConfigureAwait(false);
+            if (await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is { } former)
+                await FromAsync(former, HomeOf(file)).ConfigureAwait(false);
+        }
+
+        await foreach (var unknown in spares.FindUnknownAsync(StillLost, cancel).ConfigureAwait(false))
+        {
+            if (_lost.ContainsKey(unknown.File.Id)) await FromAsync(unknown, unknown.Store).ConfigureAwait(false);
+        }
+
+        async Task FromAsync(SpareCopy copy, string store)
+        {
+            if (await spares.TryPutBackAsync(copy, await TargetAsync(store).ConfigureAwait(false), cancel).ConfigureAwait(false))
+                await CountAsync(copy.File).ConfigureAwait(false);
         }
     }
 
-    /// <summary>A store that was forgotten has such objects, and so has one whose files were moved after a restore's backup.</summary>
-    private async Task FromUnknownObjectsAsync(GuardedFileStore store, CancellationToken cancel)
+    private async Task PutBackAsync(StoredFile file, Stream content, CancellationToken cancel)
     {
-        var wanted = StillLost.Where(file => _known.Of(file) is not null).ToList();
-        if (wanted.Count == 0) return;
-        var (byHash, longest) = (wanted.ToLookup(_known.Of), wanted.Max(file => file.Bytes));
-        try
-        {
-            await foreach (var key in contents.Strays.WithoutRowAsync(store, cancel).ConfigureAwait(false))
-            {
-                var same = byHash[await HashOfAsync(store, key, longest, cancel).ConfigureAwait(false)];
-                foreach (var file in same.Where(file => _lost.ContainsKey(file.Id)))
-                    await FromObjectAsync(file, store.Name, key, store, cancel).ConfigureAwait(false);
-                if (_lost.Count == 0) return;
-            }
-        }
-        catch (HostException cause) when (cause.FileStore is not null)
-        {
-            foreach (var file in wanted) Note(file, $"Unknown objects were not searched for it: {cause.Message}");
-        }
-    }
-
-    /// <summary>Of its first bytes, up to that length. Null for an object that is gone or cannot be read, which is of no use.</summary>
-    private static async Task<string?> HashOfAsync(GuardedFileStore store, string key, long length, CancellationToken cancel)
-    {
-        try
-        {
-            await using var content = await store.OpenAsync(key, 0, length, cancel).ConfigureAwait(false);
-            if (content is null) return null;
-            await using var hashed = new HashingStream(content);
-            await using var part = new DownloadStream(hashed, length, store.Name) { MayEndEarly = true };
-            await part.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel).ConfigureAwait(false);
-            return hashed.Sha256;
-        }
-        catch (Exception cause) when (cause is DownloadException or HostException { IsOfOneObject: true })
-        {
-            return null;
-        }
-    }
-
-    private async Task FromObjectAsync(StoredFile file, string store, string key, IFileStore? target, CancellationToken cancel)
-    {
-        try
-        {
-            if (await contents.Stores.Named(store).OpenAsync(key, 0, file.Bytes, cancel).ConfigureAwait(false) is not { } copy) return;
-            await using var content = new DownloadStream(copy, file.Bytes, store, _known.Of(file) ?? "");
-            await PutBackAsync(file, content, cancel, target).ConfigureAwait(false);
-        }
-        catch (Exception cause) when (cause is DownloadException or HostException { FileStore: not null })
-        {
-            Note(file, $"Its copy in the store '{store}' was of no use: {cause.Message}");
-        }
-    }
-
-    private void Note(StoredFile file, string further)
-    {
-        if (_lost.TryGetValue(file.Id, out var lost)) _lost[file.Id] = (file, $"{lost.Why} {further}");
-    }
-
-    private async Task PutBackAsync(StoredFile file, Stream content, CancellationToken cancel, IFileStore? target = null)
-    {
-        // The files of a store that was forgotten count as those of the database.
-        target ??= file.Store == DatabaseFileStore.Called ? contents.Stores.Preferred : contents.Stores.Named(file.Store);
+        var target = await TargetAsync(HomeOf(file)).ConfigureAwait(false);
         await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
+        await CountAsync(file).ConfigureAwait(false);
+    }
+
+    /// <summary>The files of a store that was forgotten count as those of the database.</summary>
+    private string HomeOf(StoredFile file) => file.Store == DatabaseFileStore.Called ? contents.Stores.Preferred.Name : file.Store;
+
+    /// <summary>That store, or the database in its place.</summary>
+    private async Task<IFileStore> TargetAsync(string store)
+    {
+        if (_targets.TryGetValue(store, out var target)) return target;
+        target = contents.Stores.Named(store);
+        if (target is GuardedFileStore other && (await other.StandingAsync().ConfigureAwait(false)).WhyNoPutBack is { } why)
+        {
+            tally.Note(why);
+            target = contents.Stores.Database;
+        }
+
+        return _targets[store] = target;
+    }
+
+    private async Task CountAsync(StoredFile file)
+    {
         _lost.Remove(file.Id);
         if (await contents.ExistsAsync(file.Id).ConfigureAwait(false)) tally.Count(file.Bytes);
     }

@@ -152,7 +152,17 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
                 if (!backup.IsThere) throw new BackupException($"{backup.Folder} has vanished. Mount its share again.");
-                tally.Skip(problem);
+                var spares = new SpareCopies(contents);
+                if (await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is { } former
+                    && await spares.TryPutBackAsync(former, target, cancel).ConfigureAwait(false))
+                {
+                    tally.Count(file.Bytes);
+                }
+                else
+                {
+                    tally.Skip(problem);
+                }
+
                 continue;
             }
 

@@ -19,6 +19,8 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
     public async Task<Backup> MakeAsync(DateTimeOffset now, CancellationToken cancel)
     {
         var sinceNow = Stopwatch.StartNew();
+        if (store.File is { } file && !File.Exists(file))
+            throw new BackupException($"{file} does not exist, or this user may not see it.");
         using var source = await WholeStore.OpenAsync(store).ConfigureAwait(false);
         var hasFileTables = (await ExpectClusterAsync(source).ConfigureAwait(false)).Contains(FileTables.ObjectsName);
         var server = await BackupMethod.For(store.IsPostgres).CheckServerAsync(source, cancel).ConfigureAwait(false);

@@ -44,7 +44,10 @@ internal sealed class FileContents : IDisposable
     public async Task<StoreStatement> AddAsync(string file, Stream content, long length, CancellationToken cancel)
     {
         await using var hashed = new HashingStream(content);
+
+        // A store that never worked throws here, and so gets no row, which erasures would wait for.
         await (Stores.Preferred is GuardedFileStore other && MayLeaveDatabase()
+            && await other.WhyNoChangeAsync().ConfigureAwait(false) is null
             ? WriteObjectAsync(file, hashed, length, other, cancel)
             : Stores.Database.WriteAsync(file, hashed, length, cancel)).ConfigureAwait(false);
         return new(
@@ -59,6 +62,7 @@ internal sealed class FileContents : IDisposable
     {
         if (target is GuardedFileStore other)
         {
+            await other.ExpectChangeableAsync().ConfigureAwait(false);
             try
             {
                 await WriteObjectAsync(file, content, length, other, cancel).ConfigureAwait(false);
@@ -82,6 +86,14 @@ internal sealed class FileContents : IDisposable
         await Tables.WriteAsync([Retire(file, id), unpend]).ConfigureAwait(false);
         if (!await ExistsAsync(file).ConfigureAwait(false)) await target.DeleteAsync(file, cancel).ConfigureAwait(false);
     }
+
+    /// <summary>Makes a file's former copy in the database its content again.</summary>
+    public Task ReturnToPiecesAsync(string file) => Tables.WriteAsync(
+        $"""
+        UPDATE {Tables.Objects} SET state = {ObjectState.Replaced}, at = {Tables.Store.Sql.NowMs}
+        WHERE file = @file AND state = {ObjectState.Current}
+        """,
+        ("file", file));
 
     /// <returns>
     /// A part of a file's content; null if it is gone. The stream throws <see cref="DownloadException"/> if it is cut short, or if
@@ -169,7 +181,6 @@ internal sealed class FileContents : IDisposable
 
     private async Task WriteObjectAsync(string file, Stream content, long length, GuardedFileStore target, CancellationToken cancel)
     {
-        await target.ProbeAsync().ConfigureAwait(false); // A store that never worked gets no row, which erasures would wait for.
         var id = await BeginAsync(file, target).ConfigureAwait(false);
         try
         {

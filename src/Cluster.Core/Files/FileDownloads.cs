@@ -1,5 +1,3 @@
-using ActorCluster.Entities;
-
 namespace ActorCluster.Files;
 
 /// <summary>Opens files for users, also those that this node has found lost or damaged. Thread-safe.</summary>
@@ -12,7 +10,7 @@ internal sealed class FileDownloads(FileContents contents)
         if (!contents.Lost.Has(file) && await contents.OpenAsync(file, offset, length, cancel).ConfigureAwait(false) is { } part)
             return part;
         var content = await contents.OpenAsync(file, 0, offset + length, cancel).ConfigureAwait(false)
-            ?? await OpenFormerCopyAsync(file, offset + length, skipsFailures: true, cancel).ConfigureAwait(false);
+            ?? await OpenFormerCopyAsync(file, offset + length, cancel).ConfigureAwait(false);
         if (content is null) return null;
         try
         {
@@ -26,40 +24,9 @@ internal sealed class FileDownloads(FileContents contents)
         }
     }
 
-    /// <summary>Whether the newest of its former copies is whole, and has its hash.</summary>
-    /// <exception cref="HostException">A store that may have one cannot be read.</exception>
-    public async Task<bool> HasSoundFormerCopyAsync(StoredFile file, CancellationToken cancel)
-    {
-        await using var copy = await OpenFormerCopyAsync(file.Id, file.Bytes, skipsFailures: false, cancel).ConfigureAwait(false);
-        try
-        {
-            if (copy is not null) await copy.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel).ConfigureAwait(false);
-            return copy is not null;
-        }
-        catch (DownloadException cause) when (cause.InnerException is null)
-        {
-            return false;
-        }
-    }
-
     /// <summary>The tool may have written the new copy where nodes do not look, as into an old copy of the folder.</summary>
-    private async Task<ForwardStream?> OpenFormerCopyAsync(string id, long length, bool skipsFailures, CancellationToken cancel)
-    {
-        var inventory = new FileInventory(contents);
-        if (await inventory.FindAsync(id).ConfigureAwait(false) is not { } file) return null;
-        foreach (var (store, key) in await inventory.FormerCopiesAsync(file).ConfigureAwait(false))
-        {
-            try
-            {
-                if (await contents.Stores.Recorded(store).OpenAsync(key, 0, length, cancel).ConfigureAwait(false) is { } copy)
-                    return new DownloadStream(copy, length, store, length == file.Bytes ? file.Sha256 : "");
-            }
-            catch (HostException cause) when (skipsFailures && cause.FileStore is not null)
-            {
-                // That store has a warning of its own.
-            }
-        }
-
-        return null;
-    }
+    private async Task<ForwardStream?> OpenFormerCopyAsync(string id, long length, CancellationToken cancel) =>
+        await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is { } file
+            ? await new SpareCopies(contents).OpenFormerAsync(file, length, cancel).ConfigureAwait(false)
+            : null;
 }

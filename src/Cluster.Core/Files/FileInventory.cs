@@ -72,7 +72,7 @@ internal sealed class FileInventory(FileContents contents)
     }
 
     /// <summary>The ids of the files that have neither an object nor a piece, as after their store was forgotten.</summary>
-    public IAsyncEnumerable<string> WithoutContentAsync() => WhereAsync($"o.id IS NULL AND {PiecesFound} = 0", []).Select(file => file.Id);
+    public IAsyncEnumerable<string> WithoutContentAsync() => WhereAsync(_tables.HasNoContent, []).Select(file => file.Id);
 
     /// <summary>The files in the database that lack some of their pieces.</summary>
     public IAsyncEnumerable<StoredFile> BrokenAsync() => WhereAsync($"o.id IS NULL AND {PiecesFound} BETWEEN 1 AND {PiecesWanted} - 1", []);
@@ -90,23 +90,14 @@ internal sealed class FileInventory(FileContents contents)
             $"({StoredFile.StoreColumn} <> @store OR (o.id IS NOT NULL AND NOT {isOwn}))", [.. values, ("store", store.Name)]);
     }
 
-    /// <summary>Where a file was before it was moved or put back, the newest first. The copies may be gone.</summary>
-    public async Task<List<(string Store, string Key)>> FormerCopiesAsync(StoredFile file)
-    {
-        var copies = await _tables.ReadAsync(
-            $"SELECT store, id FROM {_tables.Objects} WHERE file = @file AND state = {ObjectState.Replaced} ORDER BY at DESC",
-            row => (row.GetString(0), row.GetString(1)), ("file", file.Id)).ConfigureAwait(false);
-        if (file.Store != DatabaseFileStore.Called) copies.Add((DatabaseFileStore.Called, file.Id));
-        return copies;
-    }
-
     /// <summary>For each store with files that another database has adopted, the text that says so.</summary>
     public async Task<List<string>> RetirementsAsync()
     {
         if (contents.Stores.Others.Count == 0) return [];
         var use = await UseAsync().ConfigureAwait(false);
         var stores = contents.Stores.Others.Where(store => use.Exists(used => used.Store == store.Name && used.Files > 0));
-        return [.. (await Task.WhenAll(stores.Select(store => store.RetirementAsync())).ConfigureAwait(false)).OfType<string>()];
+        var standings = await Task.WhenAll(stores.Select(store => store.StandingAsync())).ConfigureAwait(false);
+        return [.. standings.Select(standing => standing.WhyNoChange).OfType<string>()];
     }
 
     /// <summary>Throws if a store with files of this user has failed.</summary>

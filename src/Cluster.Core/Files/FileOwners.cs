@@ -80,6 +80,15 @@ internal sealed class FileOwners(FileTables tables)
             .ConfigureAwait(false) is not [];
     }
 
+    /// <summary>Whether it names objects of such a cluster in that store.</summary>
+    public async Task<bool> HasForeignInAsync(string store)
+    {
+        var (isOwn, values) = await IsOwnAsync("owner").ConfigureAwait(false);
+        return await tables.ReadAsync(
+            $"SELECT 1 FROM {tables.Objects} WHERE store = @store AND NOT {isOwn} LIMIT 1", _ => true, [.. values, ("store", store)])
+            .ConfigureAwait(false) is not [];
+    }
+
     /// <summary>Whether the tool has a secret that no node of this database uses, so that what it wrote would be nobody's.</summary>
     public async Task<bool> IsSecretUnknownAsync()
     {

@@ -64,9 +64,6 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     public Task SweepUserAsync(string user, CancellationToken stop) =>
         DeleteObjectsAsync($"o.file IN (SELECT id FROM {tables.Files} WHERE user_name = @user)", [("user", user)], new(), stop);
 
-    /// <summary>Deletes a file, and leaves its message. Nodes delete what is left of its content.</summary>
-    public Task GiveUpAsync(string file) => tables.WriteAsync($"DELETE FROM {tables.Files} WHERE id = @file", ("file", file));
-
     /// <summary>
     /// Gives up a store that is gone for good, so that deletions no longer wait for it. Its files are lost, but for those whose copy
     /// from before a move is still there.

@@ -93,6 +93,9 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     /// <summary>The rows <c>f</c> of <see cref="Files"/>, each with its current object <c>o</c> if it has one.</summary>
     public string FilesWithObjects => $"{Files} f LEFT JOIN {Objects} o ON o.file = f.id AND o.state = {ObjectState.Current}";
 
+    /// <summary>The condition that a row of <see cref="FilesWithObjects"/> has neither an object nor a piece.</summary>
+    public string HasNoContent => $"(o.id IS NULL AND NOT EXISTS (SELECT 1 FROM {Pieces} p WHERE p.file = f.id))";
+
     /// <summary>The condition that a time column, by the database's clock, is older.</summary>
     public string IsOlder(string column, TimeSpan age) => $"{column} <= {store.Sql.NowMs} - {(long)age.TotalMilliseconds}";
 

@@ -7,6 +7,7 @@ internal sealed class FileTally
 {
     private readonly Lock _lock = new();
     private readonly List<string> _problems = [];
+    private readonly List<string> _notes = [];
 
     /// <summary>What is being done, such as "verifying the backup".</summary>
     public string Stage { get; private set; } = "starting";
@@ -28,6 +29,15 @@ internal sealed class FileTally
         get
         {
             lock (_lock) return [.. _problems];
+        }
+    }
+
+    /// <summary>The first few things that the operator should know of files that were not skipped.</summary>
+    public List<string> Notes
+    {
+        get
+        {
+            lock (_lock) return [.. _notes];
         }
     }
 
@@ -56,6 +66,14 @@ internal sealed class FileTally
         {
             if (++Skipped <= Finding.ToldMax) _problems.Add(problem);
             else FurtherProblem?.Invoke(problem);
+        }
+    }
+
+    public void Note(string text)
+    {
+        lock (_lock)
+        {
+            if (_notes.Count < Finding.ToldMax && !_notes.Contains(text)) _notes.Add(text);
         }
     }
 

@@ -8,8 +8,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Files;
 
 /// <summary>
-/// Changes a store only while it has its <see cref="StoreMarker"/>, and turns its failures into <see cref="HostException"/>.
-/// Thread-safe.
+/// Changes a store only while it has its <see cref="StoreMarker"/> and no other <see cref="StoreHeir"/>, and turns its failures into
+/// <see cref="HostException"/>. Thread-safe.
 /// </summary>
 internal sealed class GuardedFileStore(IFileStore store, FileTables tables, FileOwners owners) : IFileStore
 {
@@ -18,7 +18,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
 
     private readonly Lock _lock = new();
     private readonly StoreMarker _marker = new(store, tables, owners);
-    private readonly StoreHeir _heir = new(store, tables);
+    private readonly StoreHeir _heir = new(store, tables, owners);
     private Task? _probe;
     private volatile string? _probeFault;
     private volatile Fault? _fault;
@@ -80,32 +80,43 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// <summary>Retires every other database that uses it, unless it may be an unrelated cluster's. Returns that reason, or null.</summary>
     public async Task<string?> InheritAsync()
     {
-        if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } marker)
-            return $"This database has never used the store '{Name}', so no other is retired there.";
-        await ProbeAsync().ConfigureAwait(false);
-
-        // A database that is retired there must still have a way out.
-        if (StoreMarker.IsOfUsedStore(marker) && await RetirementAsync().ConfigureAwait(false) is null)
-            return $"The store '{Name}' had objects before this database began to use it, so no other is retired there.";
+        if (await _marker.RecordedAsync().ConfigureAwait(false) is not null) await ProbeAsync().ConfigureAwait(false);
+        if ((await StandingAsync().ConfigureAwait(false)).WhyNoInheritance is { } why) return why;
         await GuardAsync("heir", _heir.BecomeAsync, default).ConfigureAwait(false);
         return null;
     }
 
-    /// <summary>Why this database may delete nothing in it; null if it may.</summary>
-    public async Task<string?> RetirementAsync()
+    public async Task<StoreStanding> StandingAsync()
     {
-        var isRetired = false;
-        await GuardAsync(
-            "heir", async () => isRetired = await _heir.IsAnotherAsync().WaitAsync(s_answersWithin).ConfigureAwait(false), default)
-            .ConfigureAwait(false);
-        return !isRetired ? null
-            : $"Another database has adopted the file store '{Name}', so this one is retired and deletes nothing there. Use that "
-                + "database. Only if it is gone for good, run with this one and its stores: actorcluster files adopt";
+        var marker = await _marker.RecordedAsync().ConfigureAwait(false);
+        var isCopy = await owners.HasForeignAsync().ConfigureAwait(false);
+        return new(Name)
+        {
+            IsKnown = marker is not null,
+            WasUsed = StoreMarker.IsOfUsedStore(marker),
+            IsRetired = await IsRetiredAsync().ConfigureAwait(false),
+            IsCopy = isCopy,
+            IsBorrowed = isCopy && await owners.HasForeignInAsync(Name).ConfigureAwait(false),
+        };
+    }
+
+    /// <summary>Checks the marker, and then the heir.</summary>
+    /// <returns><see cref="StoreStanding.WhyNoChange"/>, without the queries of the other rules.</returns>
+    public async Task<string?> WhyNoChangeAsync()
+    {
+        await ProbeAsync().ConfigureAwait(false);
+        return new StoreStanding(Name) { IsRetired = await IsRetiredAsync().ConfigureAwait(false) }.WhyNoChange;
+    }
+
+    /// <exception cref="HostException">The store has failed, or the database is retired.</exception>
+    public async Task ExpectChangeableAsync()
+    {
+        if (await WhyNoChangeAsync().ConfigureAwait(false) is { } why) throw HostException.OfFileStore(Name, why);
     }
 
     public async Task WriteAsync(string key, Stream content, long length, CancellationToken cancel)
     {
-        await ProbeAsync().ConfigureAwait(false);
+        await ExpectChangeableAsync().ConfigureAwait(false);
         await GuardAsync(key, () => store.WriteAsync(key, content, length, cancel), cancel).ConfigureAwait(false);
         _fault = null;
     }
@@ -129,8 +140,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// <inheritdoc cref="OpenAsync" path="/exception" />
     public async Task DeleteAsync(string key, CancellationToken cancel)
     {
-        await ProbeAsync().ConfigureAwait(false);
-        if (await RetirementAsync().ConfigureAwait(false) is { } retired) throw HostException.OfFileStore(Name, retired);
+        await ExpectChangeableAsync().ConfigureAwait(false);
         await GuardAsync(key, () => store.DeleteAsync(Checked(key), cancel).WaitAsync(4 * s_answersWithin, cancel), cancel, "delete")
             .ConfigureAwait(false);
     }
@@ -155,6 +165,15 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     public static string Checked(string key) => key.Length is > 2 and <= 32 && key.All(c => char.IsAsciiLetterOrDigit(c) || c == '-')
         ? key
         : throw new InvalidDataException("The database names an object by no valid key.");
+
+    private async Task<bool> IsRetiredAsync()
+    {
+        var isRetired = false;
+        await GuardAsync(
+            "heir", async () => isRetired = await _heir.IsAnotherAsync().WaitAsync(s_answersWithin).ConfigureAwait(false), default)
+            .ConfigureAwait(false);
+        return isRetired;
+    }
 
     /// <param name="key">What the call is about.</param>
     /// <param name="call">Of the store.</param>

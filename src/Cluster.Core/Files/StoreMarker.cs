@@ -12,6 +12,10 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     /// <summary>Whether the store had objects, which no lost file explains, when it got that marker.</summary>
     public static bool IsOfUsedStore(string? key) => key?.StartsWith(OfUsedStore, StringComparison.Ordinal) == true;
 
+    /// <summary>Whether a store has objects of files. False if it cannot list them.</summary>
+    public static async Task<bool> HasObjectsAsync(IFileStore store) =>
+        store is IListedFileStore listed && await listed.KeysAsync(default).AnyAsync(GuardedFileStore.IsOfFile).ConfigureAwait(false);
+
     /// <param name="mayMark">
     /// Whether it may adopt a store in which this cluster needs nothing. The tool may not, since nodes must be able to read it.
     /// </param>
@@ -31,7 +35,7 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
         {
             var isUsed = await HasOthersObjectsAsync().ConfigureAwait(false);
             var key = await WriteAsync(isUsed ? OfUsedStore : Plain).ConfigureAwait(false);
-            if (!isUsed) await new StoreHeir(store, tables).SucceedAsync().ConfigureAwait(false);
+            await new StoreHeir(store, tables, owners).SucceedAsync().ConfigureAwait(false);
             await RecordAsync(key, unused, values).ConfigureAwait(false);
             recorded = await RecordedAsync().ConfigureAwait(false);
             if (await IsThereAsync(recorded).ConfigureAwait(false)) return;
@@ -77,12 +81,8 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
 
     private async Task<bool> HasOthersObjectsAsync()
     {
-        var ofForgottenStore = $"""
-            SELECT 1 FROM {tables.FilesWithObjects}
-            WHERE f.message >= 0 AND o.id IS NULL AND NOT EXISTS (SELECT 1 FROM {tables.Pieces} p WHERE p.file = f.id) LIMIT 1
-            """;
-        return store is IListedFileStore listed
-            && await listed.KeysAsync(default).AnyAsync(GuardedFileStore.IsOfFile).ConfigureAwait(false)
+        var ofForgottenStore = $"SELECT 1 FROM {tables.FilesWithObjects} WHERE f.message >= 0 AND {tables.HasNoContent} LIMIT 1";
+        return await HasObjectsAsync(store).ConfigureAwait(false)
             && await tables.ReadAsync(ofForgottenStore, _ => true).ConfigureAwait(false) is [];
     }
 }

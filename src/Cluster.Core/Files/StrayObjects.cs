@@ -18,11 +18,6 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
 
     private readonly ConcurrentDictionary<string, Census> _counted = new();
 
-    public static string OfEarlierUse(string store) =>
-        $"The file store '{store}' had objects before this database began to use it, and no deletion or erasure reaches them. "
-        + "If they are another cluster's, give this one its own folder or prefix. If their database is lost, restore its backup with "
-        + "--adopt. Only if nobody needs them, run: actorcluster files prune --despite-earlier-use";
-
     public async IAsyncEnumerable<string> InAsync(GuardedFileStore store, [EnumeratorCancellation] CancellationToken cancel)
     {
         if (tables.Store.IsPostgres
@@ -65,7 +60,8 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
     /// </summary>
     public async Task<string?> WarningAsync(GuardedFileStore store, CancellationToken cancel)
     {
-        if (await store.RetirementAsync().ConfigureAwait(false) is { } retired) return retired;
+        var standing = await store.StandingAsync().ConfigureAwait(false);
+        if (standing.WhyNoChange is { } retired) return retired;
         var marker = await store.RecordedMarkerAsync().ConfigureAwait(false);
         if (!_counted.TryGetValue(store.Name, out var census) || Stopwatch.GetElapsedTime(census.At) > s_countHolds
             || census.Marker != marker
@@ -75,10 +71,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
                 await InAsync(store, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false), marker, Stopwatch.GetTimestamp());
         }
 
-        return census.Example is null ? null
-            : StoreMarker.IsOfUsedStore(marker) ? OfEarlierUse(store.Name)
-            : $"The file store '{store.Name}' has objects that this database does not know, as a restore or a rollback leaves them. "
-                + "Deletion and erasure do not reach them. If no other cluster uses that store, run: actorcluster files prune";
+        return census.Example is null ? null : standing.StrayWarning;
     }
 
     /// <summary>The last search no longer counts, as after the database has lost commits.</summary>

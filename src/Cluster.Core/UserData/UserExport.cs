@@ -55,23 +55,50 @@ internal sealed class UserExport(string user, RoomJournal journal)
         await write(json).ConfigureAwait(false);
     }
 
-    /// <summary>Null for a file that can be read.</summary>
+    private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
+    {
+        _listed.Add(file.Id);
+        if (await TryAddAsync(zip, file, cancel).ConfigureAwait(false) is { } ending)
+            await AddEmptyAsync(zip, file, _missing[file.Id] = ending).ConfigureAwait(false);
+    }
+
+    /// <summary>Returns the ending of a file that is left out; else null. An entry whose file turns out damaged lacks its end.</summary>
     /// <exception cref="HostException">The database or a whole store has failed.</exception>
-    private async Task<string?> EndingOfAsync(RoomFile file, CancellationToken cancel)
+    private async Task<string?> TryAddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
         var contents = journal.Files.Contents;
         if (await new FileInventory(contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored) return ExportJson.Lost;
         var check = file.Bytes <= ComparedFirstBytesMax ? contents.CompareAsync(stored, cancel) : contents.CheckAsync(stored, cancel);
-        if (await check.ConfigureAwait(false) is not { } problem) return null;
-        return stored.IsLoss(problem) ? ExportJson.Lost : ExportJson.Unreadable;
-    }
+        if (await check.ConfigureAwait(false) is not { } problem)
+            return await TryCopyAsync().ConfigureAwait(false) ? null : ExportJson.Lost;
+        var spares = new SpareCopies(contents);
+        if (await spares.FindFormerAsync(stored, cancel).ConfigureAwait(false) is { } former
+            && await spares.TryReadAsync(former, CopyAsync, cancel).ConfigureAwait(false))
+        {
+            return null;
+        }
 
-    private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
-    {
-        _listed.Add(file.Id);
-        var ending = await EndingOfAsync(file, cancel).ConfigureAwait(false);
-        if (ending is null && await TryCopyAsync(zip, file, cancel).ConfigureAwait(false)) return;
-        await AddEmptyAsync(zip, file, _missing[file.Id] = ending ?? ExportJson.Lost).ConfigureAwait(false);
+        return stored.IsLoss(problem) && spares.DoubtAbout(stored) is null ? ExportJson.Lost : ExportJson.Unreadable;
+
+        async Task<bool> TryCopyAsync()
+        {
+            await using var content = await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false);
+            try
+            {
+                if (content is not null) await CopyAsync(content).ConfigureAwait(false);
+                return content is not null;
+            }
+            catch (DownloadException cause)
+            {
+                return cause.IsDamage ? false : throw new HostException(HostFailure.StoreUnavailable, cause.Message);
+            }
+        }
+
+        async Task CopyAsync(Stream content)
+        {
+            await using var entry = zip.CreateEntry(ExportJson.PathOf(file), CompressionLevel.NoCompression).Open();
+            await content.CopyToAsync(entry, cancel).ConfigureAwait(false);
+        }
     }
 
     private static ValueTask AddEmptyAsync(ZipArchive zip, RoomFile file, string ending) =>
@@ -84,23 +111,6 @@ internal sealed class UserExport(string user, RoomJournal journal)
             if (await journal.Files.Contents.ExistsAsync(file.Id).ConfigureAwait(false)) continue;
             _missing[file.Id] = ExportJson.Lost;
             _givenUp.Add(file);
-        }
-    }
-
-    /// <summary>False if it is gone, or has turned out to be damaged. Its entry then lacks its end.</summary>
-    private async Task<bool> TryCopyAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
-    {
-        await using var content = await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false);
-        if (content is null) return false;
-        await using var entry = zip.CreateEntry(ExportJson.PathOf(file), CompressionLevel.NoCompression).Open();
-        try
-        {
-            await content.CopyToAsync(entry, cancel).ConfigureAwait(false);
-            return true;
-        }
-        catch (DownloadException cause)
-        {
-            return cause.IsDamage ? false : throw new HostException(HostFailure.StoreUnavailable, cause.Message);
         }
     }
 

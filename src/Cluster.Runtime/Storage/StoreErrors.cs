@@ -60,6 +60,7 @@ internal static class StoreErrors
         var text = cause.Message;
         for (var inner = cause.InnerException; inner is not null; inner = inner.InnerException)
         {
+            if (inner.Message.Contains(inner.GetType().FullName!, StringComparison.Ordinal)) continue; // It has no message of its own.
             if (!text.Contains(inner.Message.TrimEnd('.'), StringComparison.Ordinal)) text = $"{text.TrimEnd('.')}: {inner.Message}";
         }
         return text;

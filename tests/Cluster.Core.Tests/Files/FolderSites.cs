@@ -11,9 +11,11 @@ public abstract class FolderSites(ITestOutputHelper output) : IAsyncLifetime
 
     protected string Share => Path.Combine(_root.FullName, "共有 share");
 
-    /// <summary>The path of the only object in <see cref="Share"/>.</summary>
-    protected string OnlyObject =>
-        Directory.GetFiles(Share, "*", SearchOption.AllDirectories).Single(path => Path.GetFileName(path).Length == 32);
+    /// <summary>The paths of the objects in <see cref="Share"/>.</summary>
+    protected string[] Objects =>
+        [.. Directory.GetFiles(Share, "*", SearchOption.AllDirectories).Where(path => Path.GetFileName(path).Length == 32)];
+
+    protected string OnlyObject => Objects.Single();
 
     public Task InitializeAsync() => Task.CompletedTask;
 

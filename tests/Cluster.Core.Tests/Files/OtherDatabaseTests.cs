@@ -1,6 +1,7 @@
 using ActorCluster.Background;
 using ActorCluster.Common;
 using ActorCluster.Entities;
+using ActorCluster.Users;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files;
@@ -55,6 +56,47 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await retired.RunAsync("files", "adopt", "--yes");
         await retired.TidyAsync();
         await heir.ExpectToolAsync(["files", "prune", "--yes", "--despite-lost-files"], ExitCodes.Refused, "has adopted");
+    }
+
+    [Theory]
+    [InlineData("retired")]
+    [InlineData("copy")]
+    public async Task Another_database_does_not_put_an_erased_file_back_into_the_store_of_the_live_one(string kind)
+    {
+        var (first, second) = (await NewSite().StartAsync(), NewSite());
+        var file = await first.SendAsync(5);
+        var backup = await first.BackUpAsync();
+        await first.AskAsync($"VACUUM INTO '{second.Database}'");
+        second.Secret = "the secret of the second";
+        await second.StartAsync();
+        if (kind == "retired") await second.RunAsync("files", "adopt", "--yes");
+        var (live, other) = kind == "retired" ? (second, first) : (first, second);
+        await live.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience);
+        await TestCluster.UntilAsync("the file is erased", () => Objects, objects => objects is []);
+
+        await other.ExpectToolAsync(["files", "put-back", backup], kind == "retired" ? 1 : 0, "files adopt");
+
+        Assert.Empty(Objects);
+        if (kind == "copy") await other.ExpectAsync(file.Id, 5);
+    }
+
+    [Fact]
+    public async Task A_retired_database_keeps_new_files_itself_and_does_not_regain_the_store_by_forgetting_it()
+    {
+        var (retired, heir) = (await NewSite().StartAsync(), NewSite());
+        await retired.SendAsync(5);
+        await retired.AskAsync($"VACUUM INTO '{heir.Database}'");
+        heir.Secret = "the secret of the heir";
+        await heir.StartAsync();
+        await heir.RunAsync("files", "adopt", "--yes");
+
+        var late = await retired.SendAsync(6);
+        await retired.ExpectToolAsync(["files", "move", "--to", "folder"], ExitCodes.Refused, "has adopted");
+        await retired.RunAsync("files", "forget", "folder", "--yes");
+        await retired.SendAsync(7);
+
+        await heir.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 0 files");
+        await retired.ExpectAsync(late.Id, 6);
     }
 
     [Fact]
@@ -140,6 +182,14 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await TestCluster.UntilAsync(
             "the node has sealed the owners", () => final.AskAsync("SELECT count(*) FROM ac_file_owner WHERE at = 0"), left => left is 0L);
         Assert.DoesNotContain("\"borrowed\":1", await final.RunAsync("files", "--json"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_backup_names_a_SQLite_file_that_does_not_exist()
+    {
+        var site = NewSite();
+
+        await site.ExpectToolAsync(["backup", site.Backups], ExitCodes.Refused, site.Database);
     }
 
     [Fact]

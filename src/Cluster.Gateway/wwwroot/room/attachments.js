@@ -15,8 +15,8 @@ const RETRY_MS = 1000;
  * @param {RoomFile[]} files
  * @param {import('./lines.js').LineContext} context
  */
-export function attachmentsOf(files, { conversation, drawnFiles: drawn }) {
-  const node = drawn.get(files) ?? element('div', { class: 'files' }, ...files.map(file => attachmentOf(file, conversation)));
+export function attachmentsOf(files, { conversation, words, drawnFiles: drawn }) {
+  const node = drawn.get(files) ?? element('div', { class: 'files' }, ...files.map(file => attachmentOf(file, conversation, words)));
   drawn.set(files, node);
   return node;
 }
@@ -24,24 +24,30 @@ export function attachmentsOf(files, { conversation, drawnFiles: drawn }) {
 /**
  * @param {RoomFile} file
  * @param {Conversation} conversation
+ * @param {import('./words.js').Words} words
  */
-function attachmentOf(file, conversation) {
+function attachmentOf(file, conversation, { t }) {
   const requestUrl = () => conversation.client.file(conversation.room, file.id);
   const download = async () => element('a', { href: await requestUrl(), download: file.name, target: '_blank', rel: 'noopener' }).click();
   const label = element('span', {}, isolated(file.name), ` (${sizeOf(file.bytes)})`);
   const node = button(label, () => conversation.attempt(download()), { part: 'file', class: 'file' });
-  if (IMAGE_TYPES.includes(file.type)) node.prepend(previewOf(requestUrl));
+  if (IMAGE_TYPES.includes(file.type)) node.prepend(previewOf(requestUrl, t('The picture cannot be loaded.')));
   return node;
 }
 
-/** @param {() => Promise<string>} requestUrl */
-function previewOf(requestUrl) {
+/**
+ * @param {() => Promise<string>} requestUrl
+ * @param {string} ifMissing Stands in the picture's place while that fails.
+ */
+function previewOf(requestUrl, ifMissing) {
   const image = element('img', { alt: '' });
-  const load = () => requestUrl().then(url => image.setAttribute('src', url), () => image.remove());
+  const notice = element('span', { class: 'no-picture' }, ifMissing);
+  const load = () => requestUrl().then(url => image.setAttribute('src', url), () => image.replaceWith(notice));
   let retries = 0;
+  image.addEventListener('load', () => notice.replaceWith(image));
   image.addEventListener('error', () => {
+    image.replaceWith(notice);
     if (retries < RETRIES_MAX) setTimeout(load, RETRY_MS * 2 ** retries++ * (0.5 + Math.random()));
-    else image.remove();
   });
   const observer = new IntersectionObserver(entries => {
     if (!entries.some(entry => entry.isIntersecting)) return;

@@ -108,7 +108,9 @@ button.bar:enabled:hover { background: var(--_bubble); }
   overflow: hidden; white-space: nowrap; text-overflow: ellipsis; border-inline-start: 3px solid; border-radius: 0;
 }
 .file { display: block; max-width: 100%; padding: .2em 0; text-align: start; text-decoration: underline; }
-.file img { display: block; width: 14em; max-width: 100%; height: 9em; object-fit: contain; object-position: left; border-radius: 6px; }
+.file :is(img, .no-picture) { display: block; width: 14em; max-width: 100%; height: 9em; border-radius: 6px; }
+.file img { object-fit: contain; object-position: left; }
+.file .no-picture { align-content: center; padding: 1em; text-align: center; border: 1px dashed var(--_muted); }
 .reactions { display: flex; flex-wrap: wrap; gap: .25em; }
 .reactions button { margin-top: .2em; padding: 0 .5em; font-size: .85em; border: 1px solid var(--_border); border-radius: 1em; }
 .reactions [aria-pressed="true"] { border-color: var(--_accent); background: color-mix(in srgb, var(--_accent) 12%, transparent); }

@@ -56,6 +56,7 @@ function actionsOf({ name, admin, locked, hasPassword }) {
 async function download(name) {
   await send(addressOf('cluster/api/export', { of: name, check: 'true' }));
   element('a', { href: addressOf('cluster/api/export', { of: name }), download: '' }).click();
+  notice(t('The export has begun. A missing file is empty in it, and ends in .lost or .unreadable.'), 'done');
 }
 
 /**

@@ -57,6 +57,7 @@ export default {
   'System': 'System',
   'The chat server cannot be reached.': 'Der Chatserver ist nicht erreichbar.',
   'The data of {user} was erased': 'Die Daten von {user} wurden gelöscht',
+  'The picture cannot be loaded.': 'Das Bild kann nicht geladen werden.',
   'There is no such message, or it was deleted.': 'Diese Nachricht gibt es nicht, oder sie wurde gelöscht.',
   'This message was deleted.': 'Diese Nachricht wurde gelöscht.',
   'This text has {count} characters. Shorten it to {limit} to send it.':

@@ -57,6 +57,7 @@ export default {
   'System': 'Système',
   'The chat server cannot be reached.': 'Le serveur de chat est injoignable.',
   'The data of {user} was erased': 'Les données de {user} ont été effacées',
+  'The picture cannot be loaded.': 'L’image ne peut pas être chargée.',
   'There is no such message, or it was deleted.': 'Ce message n’existe pas ou a été supprimé.',
   'This message was deleted.': 'Ce message a été supprimé.',
   'This text has {count} characters. Shorten it to {limit} to send it.':

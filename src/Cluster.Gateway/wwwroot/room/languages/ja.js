@@ -57,6 +57,7 @@ export default {
   'System': 'システム',
   'The chat server cannot be reached.': 'チャットサーバーに接続できません。',
   'The data of {user} was erased': '{user}のデータが消去されました',
+  'The picture cannot be loaded.': '画像を読み込めません。',
   'There is no such message, or it was deleted.': 'メッセージが存在しないか、削除されています。',
   'This message was deleted.': 'このメッセージは削除されました。',
   'This text has {count} characters. Shorten it to {limit} to send it.': 'このテキストは{count}文字です。送信するには{limit}文字以内にしてください。',

@@ -8,7 +8,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>What the verbs of <c>files</c> share: their stores, their output and their entry in the audit log.</summary>
-internal static class FileVerb
+internal static class FileVerbSupport
 {
     public const string Resume = "Run it again: it goes on where it stopped.";
 
@@ -55,9 +55,11 @@ internal static class FileVerb
     public static int Told(ParseResult given, FileTally tally, JsonObject json, string done, string ofSkipped)
     {
         if (tally.Skipped > 0) json["problems"] = Output.List(tally.Problems);
+        if (tally.Notes is [_, ..] notes) json["notes"] = Output.List(notes);
         Output.Of(given).Show(json, people =>
         {
             people.Line($"{done}: {tally.Files:N0} files{(json.ContainsKey("bytes") ? $", {ByteSize.Describe(tally.Bytes)}" : "")}");
+            foreach (var note in tally.Notes) people.Line(note);
             people.Problems(tally);
             if (tally.Skipped > 0) people.Line($"{tally.Skipped:N0} {ofSkipped}");
         });

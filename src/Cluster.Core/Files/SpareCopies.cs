@@ -1,0 +1,156 @@
+using System.Runtime.CompilerServices;
+using ActorCluster.Entities;
+
+namespace ActorCluster.Files;
+
+/// <summary>Where a store has a file, beside the content that the database names.</summary>
+internal sealed record SpareCopy(StoredFile File, string Store, string Key);
+
+/// <summary>
+/// Finds other copies of lost or damaged files in the stores: those from before a move, and unknown objects. For one caller at a time.
+/// </summary>
+/// <remarks>A copy that cannot be read is skipped, and becomes a doubt. A failure of the database is thrown.</remarks>
+internal sealed class SpareCopies(FileContents contents)
+{
+    private readonly Dictionary<string, string> _doubts = [];
+    private string? _doubtOfUnknown;
+
+    /// <summary>What a file should be; null if only its length is known.</summary>
+    public Func<StoredFile, string?> HashOf { get; init; } = static file => file.HasHash ? file.Sha256 : null;
+
+    /// <summary>Why a file for which nothing was found may still have a sound copy; null if it has none.</summary>
+    public string? DoubtAbout(StoredFile file) => _doubts.GetValueOrDefault(file.Id) ?? (HashOf(file) is null ? null : _doubtOfUnknown);
+
+    /// <summary>The newest former copy that opens, which is not read first.</summary>
+    public async Task<ForwardStream?> OpenFormerAsync(StoredFile file, long length, CancellationToken cancel)
+    {
+        foreach (var copy in await FormerAsync(file).ConfigureAwait(false))
+        {
+            if (await TryOpenAsync(copy, length, cancel).ConfigureAwait(false) is { } content) return content;
+        }
+
+        return null;
+    }
+
+    /// <summary>The newest former copy that is whole and has the file's hash.</summary>
+    public async Task<SpareCopy?> FindFormerAsync(StoredFile file, CancellationToken cancel)
+    {
+        foreach (var copy in await FormerAsync(file).ConfigureAwait(false))
+        {
+            if (await TryReadAsync(copy, content => content.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel), cancel)
+                .ConfigureAwait(false))
+            {
+                return copy;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>The objects without a row that have the hash of one of these files, as after <c>forget</c> or a restore.</summary>
+    public async IAsyncEnumerable<SpareCopy> FindUnknownAsync(
+        IEnumerable<StoredFile> files, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var wanted = files.Where(file => HashOf(file) is not null).ToList();
+        if (wanted.Count == 0) yield break;
+        var (byHash, longest) = (wanted.ToLookup(HashOf), wanted.Max(file => file.Bytes));
+        foreach (var store in contents.Stores.Others)
+        {
+            Dictionary<string, SpareCopy> found = [];
+            try
+            {
+                await foreach (var key in contents.Strays.WithoutRowAsync(store, cancel).ConfigureAwait(false))
+                {
+                    var same = byHash[await HashOfUnknownAsync(store, key, longest, cancel).ConfigureAwait(false)];
+                    foreach (var file in same) found.TryAdd(file.Id, new(file, store.Name, key));
+                    if (found.Count == wanted.Count) break;
+                }
+            }
+            catch (HostException cause) when (cause.FileStore is not null)
+            {
+                _doubtOfUnknown ??= $"Unknown objects were not searched for it: {cause.Message}";
+            }
+
+            foreach (var copy in found.Values) yield return copy;
+        }
+    }
+
+    /// <summary>Passes a copy to a reader. False if it is gone, damaged or unreadable; the reader may then have got a part.</summary>
+    public async Task<bool> TryReadAsync(SpareCopy copy, Func<Stream, Task> read, CancellationToken cancel)
+    {
+        await using var content = await TryOpenAsync(copy, copy.File.Bytes, cancel).ConfigureAwait(false);
+        if (content is null) return false;
+        try
+        {
+            await read(content).ConfigureAwait(false);
+            return true;
+        }
+        catch (DownloadException cause)
+        {
+            if (cause.InnerException is not null) Doubt(copy, cause);
+            return false;
+        }
+    }
+
+    /// <summary>Makes a copy that was found sound the file's content, in that store. False if it can no longer be read.</summary>
+    public async Task<bool> TryPutBackAsync(SpareCopy copy, IFileStore target, CancellationToken cancel)
+    {
+        var file = copy.File;
+        if (copy.Store != DatabaseFileStore.Called || target is not DatabaseFileStore)
+        {
+            return await TryReadAsync(copy, content => contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel), cancel)
+                .ConfigureAwait(false);
+        }
+
+        await contents.ReturnToPiecesAsync(file.Id).ConfigureAwait(false);
+        return true;
+    }
+
+    /// <summary>Where a file was before it was moved or put back, the newest first. The copies may be gone.</summary>
+    private async Task<List<SpareCopy>> FormerAsync(StoredFile file)
+    {
+        var tables = contents.Tables;
+        var copies = await tables.ReadAsync(
+            $"SELECT store, id FROM {tables.Objects} WHERE file = @file AND state = {ObjectState.Replaced} ORDER BY at DESC",
+            row => new SpareCopy(file, row.GetString(0), row.GetString(1)), ("file", file.Id)).ConfigureAwait(false);
+        if (file.Store != DatabaseFileStore.Called) copies.Add(new(file, DatabaseFileStore.Called, file.Id));
+        return copies;
+    }
+
+    /// <summary>Of its first bytes, up to that length. Null for an object that is gone or cannot be read.</summary>
+    private async Task<string?> HashOfUnknownAsync(GuardedFileStore store, string key, long length, CancellationToken cancel)
+    {
+        try
+        {
+            await using var content = await store.OpenAsync(key, 0, length, cancel).ConfigureAwait(false);
+            if (content is null) return null;
+            await using var hashed = new HashingStream(content);
+            await using var part = new DownloadStream(hashed, length, store.Name) { MayEndEarly = true };
+            await part.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel).ConfigureAwait(false);
+            return hashed.Sha256;
+        }
+        catch (Exception cause) when (cause is DownloadException or HostException { IsOfOneObject: true })
+        {
+            _doubtOfUnknown ??= $"The unknown object {key} may be it: {cause.Message}";
+            return null;
+        }
+    }
+
+    private async Task<ForwardStream?> TryOpenAsync(SpareCopy copy, long length, CancellationToken cancel)
+    {
+        try
+        {
+            var content = await contents.Stores.Recorded(copy.Store).OpenAsync(copy.Key, 0, length, cancel).ConfigureAwait(false);
+            var sha256 = length == copy.File.Bytes ? HashOf(copy.File) : null;
+            return content is null ? null : new DownloadStream(content, length, copy.Store, sha256 ?? "");
+        }
+        catch (HostException cause) when (cause.FileStore is not null)
+        {
+            Doubt(copy, cause);
+            return null;
+        }
+    }
+
+    private void Doubt(SpareCopy copy, Exception cause) =>
+        _doubts.TryAdd(copy.File.Id, $"Its copy in the store '{copy.Store}' cannot be read: {cause.Message}");
+}

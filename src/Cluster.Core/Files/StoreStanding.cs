@@ -1,0 +1,48 @@
+namespace ActorCluster.Files;
+
+/// <summary>What a database may do in a store that another one may use too. Each rule returns why not, or null.</summary>
+/// <param name="Store">The store's name.</param>
+internal sealed record StoreStanding(string Store)
+{
+    /// <summary>The database has recorded a <see cref="StoreMarker"/> of it.</summary>
+    public bool IsKnown { get; init; }
+
+    /// <summary>It had objects when it got that marker.</summary>
+    public bool WasUsed { get; init; }
+
+    /// <summary>Another database is its <see cref="StoreHeir"/>.</summary>
+    public bool IsRetired { get; init; }
+
+    /// <summary>The database comes from another cluster, and has not adopted that one's objects.</summary>
+    public bool IsCopy { get; init; }
+
+    /// <summary>Some of those objects are in this store.</summary>
+    public bool IsBorrowed { get; init; }
+
+    public string? WhyNoChange => !IsRetired ? null
+        : $"Another database has adopted the file store '{Store}', so this one is retired and changes nothing there. Use that "
+            + "database. Only if it is gone for good, run with this one and its stores: actorcluster files adopt";
+
+    /// <summary>What a copy takes for a lost file may be one that the original has erased.</summary>
+    public string? WhyNoPutBack => IsRetired || !IsBorrowed ? null
+        : $"The file store '{Store}' belongs to the cluster of which this database is a copy, so the files went to the database instead. "
+            + "If that cluster is gone for good, run: actorcluster files adopt";
+
+    /// <summary>A database that is retired in a used store must still have a way out.</summary>
+    public string? WhyNoInheritance => !IsKnown ? $"This database has never used the store '{Store}', so no other is retired there."
+        : WasUsed && !IsRetired ? $"The store '{Store}' had objects before this database began to use it, so no other is retired there."
+        : null;
+
+    /// <summary>For a store that has objects which the database does not know.</summary>
+    public string StrayWarning => WasUsed
+        ? $"The file store '{Store}' had objects before this database began to use it, and no deletion or erasure reaches them. "
+            + "If they are another cluster's, give this one its own folder or prefix. If their database is lost, restore its backup with "
+            + "--adopt. Only if nobody needs them, run: actorcluster files prune --despite-earlier-use"
+        : $"The file store '{Store}' has objects that this database does not know, as a restore or a rollback leaves them. "
+            + "Deletion and erasure do not reach them. If no other cluster uses that store, run: actorcluster files prune";
+
+    public string? WhyNoPrune(bool despiteEarlierUse) => IsCopy
+        ? "This database is a copy or a restore, so this could delete the original's files. If that cluster is gone for good, "
+            + "first run: actorcluster files adopt"
+        : WhyNoChange ?? (WasUsed && !despiteEarlierUse ? StrayWarning : null);
+}
