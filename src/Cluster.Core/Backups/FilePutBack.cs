@@ -107,8 +107,17 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
 
         async Task FromAsync(SpareCopy copy, string store)
         {
-            if (await spares.TryPutBackAsync(copy, await TargetAsync(store).ConfigureAwait(false), cancel).ConfigureAwait(false))
-                await CountAsync(copy.File).ConfigureAwait(false);
+            var file = copy.File;
+            try
+            {
+                if (await spares.TryPutBackAsync(copy, await TargetAsync(store).ConfigureAwait(false), cancel).ConfigureAwait(false))
+                    await CountAsync(file).ConfigureAwait(false);
+            }
+            catch (HostException cause) when (cause.FileStore is not null)
+            {
+                // A restore must end, or no node could ever mark that store.
+                _lost[file.Id] = (file, $"The file {file.Id} has a sound copy in the store '{copy.Store}'. {cause.Message}");
+            }
         }
     }
 

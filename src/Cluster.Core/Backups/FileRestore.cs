@@ -152,7 +152,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
                 if (!backup.IsThere) throw new BackupException($"{backup.Folder} has vanished. Mount its share again.");
-                var spares = new SpareCopies(contents);
+                var spares = new SpareCopies(contents) { HashOf = lost => lost.HasHash ? lost.Sha256 : copies.HashFor(lost) };
                 if (await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is { } former
                     && await spares.TryPutBackAsync(former, target, cancel).ConfigureAwait(false))
                 {

@@ -32,6 +32,12 @@ internal sealed class SpareCopies(FileContents contents)
         return null;
     }
 
+    public async Task<bool> HasFormerAsync(StoredFile file, CancellationToken cancel)
+    {
+        await using var content = await OpenFormerAsync(file, 1, cancel).ConfigureAwait(false);
+        return content is not null;
+    }
+
     /// <summary>The newest former copy that is whole and has the file's hash.</summary>
     public async Task<SpareCopy?> FindFormerAsync(StoredFile file, CancellationToken cancel)
     {

@@ -13,8 +13,8 @@ namespace ActorCluster.UserData;
 internal sealed class UserExport(string user, RoomJournal journal)
 {
     /// <summary>
-    /// A smaller file is compared before its entry is begun, since that cannot be taken back. For a larger one, the export would be
-    /// silent for so long that a proxy ends it.
+    /// A smaller file is compared before its entry is begun, since that cannot be taken back. For a larger one, the export may be
+    /// silent for so long that a proxy ends it, so that is risked only while it has a former copy.
     /// </summary>
     private const long ComparedFirstBytesMax = 16 << 20;
 
@@ -68,10 +68,12 @@ internal sealed class UserExport(string user, RoomJournal journal)
     {
         var contents = journal.Files.Contents;
         if (await new FileInventory(contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored) return ExportJson.Lost;
-        var check = file.Bytes <= ComparedFirstBytesMax ? contents.CompareAsync(stored, cancel) : contents.CheckAsync(stored, cancel);
+        var spares = new SpareCopies(contents);
+        var check = file.Bytes <= ComparedFirstBytesMax || await spares.HasFormerAsync(stored, cancel).ConfigureAwait(false)
+            ? contents.CompareAsync(stored, cancel)
+            : contents.CheckAsync(stored, cancel);
         if (await check.ConfigureAwait(false) is not { } problem)
             return await TryCopyAsync().ConfigureAwait(false) ? null : ExportJson.Lost;
-        var spares = new SpareCopies(contents);
         if (await spares.FindFormerAsync(stored, cancel).ConfigureAwait(false) is { } former
             && await spares.TryReadAsync(former, CopyAsync, cancel).ConfigureAwait(false))
         {

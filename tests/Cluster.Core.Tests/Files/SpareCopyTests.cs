@@ -9,13 +9,14 @@ namespace ActorCluster.Tests.Files;
 public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(output)
 {
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task An_export_and_a_backup_take_the_copy_from_before_a_move(bool isLost)
+    [InlineData(true, 5)]
+    [InlineData(false, 5)]
+    [InlineData(false, 17 << 20)]
+    public async Task An_export_and_a_backup_take_the_copy_from_before_a_move(bool isLost, int bytes)
     {
-        var (site, id) = await MovedToFolderAsync();
+        var (site, id) = await MovedToFolderAsync(bytes);
         if (isLost) File.Delete(OnlyObject);
-        else await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
+        else await File.WriteAllBytesAsync(OnlyObject, new byte[bytes]);
         using var export = new MemoryStream();
 
         await site.Node.Get<IUserData>().ExportAsync("ann", export);
@@ -24,9 +25,9 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         using var exported = new MemoryStream();
         using (var zip = new ZipArchive(export))
             await zip.Entries.Single(entry => entry.FullName.Contains(id, StringComparison.Ordinal)).Open().CopyToAsync(exported);
-        Assert.Equal(FileSite.Content(5), exported.ToArray());
+        Assert.Equal(FileSite.Content(bytes), exported.ToArray());
         var copy = Path.Combine(Directory.GetDirectories(site.Backups).Single(), "files", id);
-        Assert.Equal(FileSite.Content(5), await File.ReadAllBytesAsync(copy));
+        Assert.Equal(FileSite.Content(bytes), await File.ReadAllBytesAsync(copy));
     }
 
     [Theory]
@@ -45,6 +46,35 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await restored.TidyLaterAsync();
         await restored.ExpectAsync(id, 5);
         await restored.RunAsync("check", "--contents");
+    }
+
+    [Fact]
+    public async Task Without_a_hash_a_restore_compares_the_former_copy_with_the_list_of_its_backup()
+    {
+        var (site, id) = await MovedToFolderAsync();
+        await site.AskAsync("DELETE FROM ac_file_hash; UPDATE ac_file_part SET data = zeroblob(5)");
+        var backup = await site.BackUpAsync();
+        File.Delete(Path.Combine(backup, "files", id));
+
+        await NewSite(change: Elsewhere).ExpectToolAsync(["restore", backup], 1, id);
+    }
+
+    [Fact]
+    public async Task An_adopting_restore_ends_although_a_file_is_only_in_a_store_that_takes_no_writes_yet()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        await site.Node.StopAsync();
+        await site.RunAsync("files", "forget", "folder", "--yes");
+        await site.ExpectToolAsync(["backup", site.Backups], 1);
+        var restored = NewSite();
+
+        await restored.ExpectToolAsync(["restore", Directory.GetDirectories(site.Backups)[0], "--adopt"], 1, "Nodes can start", "No node");
+
+        await restored.StartAsync();
+        await restored.MarkedAsync();
+        await restored.RunAsync("files", "put-back");
+        await restored.ExpectAsync(file.Id, 5);
     }
 
     [Fact]
@@ -102,11 +132,11 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
     }
 
-    private async Task<(FileSite Site, string Id)> MovedToFolderAsync()
+    private async Task<(FileSite Site, string Id)> MovedToFolderAsync(int bytes = 5)
     {
         var site = await NewSite("database").StartAsync();
         await site.MarkedAsync();
-        var file = await site.SendAsync(5);
+        var file = await site.SendAsync(bytes);
         await site.RunAsync("files", "move", "--to", "folder");
         return (site, file.Id);
     }
