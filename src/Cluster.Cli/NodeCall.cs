@@ -129,6 +129,8 @@ internal sealed class NodeCall(ParseResult given)
             await answer.Content.LoadIntoBufferAsync(AnswerBytesMax, limit.Token).ConfigureAwait(false);
             var said = Parse(await answer.Content.ReadAsByteArrayAsync().ConfigureAwait(false));
             if (said is not null && save is null && answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.Conflict) return said;
+            if (said is null && answer.StatusCode is >= HttpStatusCode.BadGateway and <= HttpStatusCode.GatewayTimeout)
+                throw new HttpRequestException($"its proxy has got no answer from a node ({(int)answer.StatusCode})");
             throw new RefusalException($"{said?["reason"] ?? $"{node} answers {(int)answer.StatusCode}, and not as a node does. Its program must call MapClusterCentre."}");
         }
         catch (Exception cause) when (cause is HttpRequestException or OperationCanceledException)

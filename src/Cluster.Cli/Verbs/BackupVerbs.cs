@@ -141,7 +141,8 @@ internal static class BackupVerbs
             await error.WriteLineAsync(
                 $"the backup's objects are adopted, and {restore.Tally.Files:N0} missing files were put back. "
                 + (restore.Tally.Skipped == 0
-                    ? "To delete what was uploaded after the backup, run with the restored database: actorcluster files prune"
+                    ? "With the restored database, check --contents finds damaged ones. To delete what was uploaded after the backup, "
+                        + "run: actorcluster files prune"
                     : "If files were moved after the backup, run put-back with their new store too, or restore a later backup"))
                         .ConfigureAwait(false);
         }
@@ -153,6 +154,14 @@ internal static class BackupVerbs
             await error.WriteLineAsync(
                 "the original's folder or prefix is not touched, and no erasure reaches it: delete it once it is retired")
                 .ConfigureAwait(false);
+        }
+
+        foreach (var store in restore.Files.Unlisted)
+        {
+            await error.WriteLineAsync(Output.Plain(
+                $"the application's store '{store}' keeps its old objects, and nothing finds those from after the backup. "
+                + "Start the nodes with an empty one, and delete the old one once no file is missing. Then run: actorcluster files adopt. "
+                + $"If the nodes no longer have such a store, then also run: actorcluster files forget {store}")).ConfigureAwait(false);
         }
 
         if (restore.Files.UnneededStoreFault is { } fault)

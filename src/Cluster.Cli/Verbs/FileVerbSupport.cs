@@ -55,15 +55,17 @@ internal static class FileVerbSupport
     public static int Told(ParseResult given, FileTally tally, JsonObject json, string done, string ofSkipped)
     {
         if (tally.Skipped > 0) json["problems"] = Output.List(tally.Problems);
+        if (tally.Unreached > 0) json["unreached"] = tally.Unreached;
         if (tally.Notes is [_, ..] notes) json["notes"] = Output.List(notes);
         Output.Of(given).Show(json, people =>
         {
             people.Line($"{done}: {tally.Files:N0} files{(json.ContainsKey("bytes") ? $", {ByteSize.Describe(tally.Bytes)}" : "")}");
             foreach (var note in tally.Notes) people.Line(note);
+            if (tally.Unreached > 0) people.Line($"{tally.Unreached:N0} files were left out, since their store cannot be used.");
             people.Problems(tally);
             if (tally.Skipped > 0) people.Line($"{tally.Skipped:N0} {ofSkipped}");
         });
-        return tally.Skipped == 0 ? 0 : 1;
+        return tally.Skipped + tally.Unreached == 0 ? 0 : 1;
     }
 
     private static async Task AuditAsync(ParseResult given, string? what, string outcome)

@@ -117,7 +117,7 @@ internal static class FilesVerb
         var tally = LongWork.TallyThatNamesAll(given);
         await new LongWork(given, tally, Resume).RunAsync(new FileMove(contents, target, tally).RunAsync).ConfigureAwait(false);
         var elsewhere = await new FileInventory(contents).NotInAsync(target).ConfigureAwait(false);
-        if (await elsewhere.LongCountAsync(cancel).ConfigureAwait(false) - tally.Skipped is > 0 and var later)
+        if (await elsewhere.LongCountAsync(cancel).ConfigureAwait(false) - tally.Skipped - tally.Unreached is > 0 and var later)
         {
             await NoteAsync(
                 given, $"{later:N0} files have come to another store meanwhile. Set Store={target.Name} on all nodes, and run it again.")

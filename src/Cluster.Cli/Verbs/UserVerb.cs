@@ -32,8 +32,9 @@ internal static class UserVerb
             Output.Of(given).Show(json, people =>
             {
                 people.Line(path);
-                if (missing > 0)
-                    people.Line($"It lacks {missing:N0} lost, damaged or unreadable files. To see why, run: actorcluster check --contents");
+                if (missing == 0) return;
+                people.Line($"It lacks {missing:N0} lost, damaged or unreadable files. To see why, run: actorcluster check --contents");
+                people.Line("A file that this does not list has been given up.");
             });
             return missing == 0 ? 0 : 1;
         });

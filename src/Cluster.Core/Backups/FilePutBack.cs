@@ -19,14 +19,16 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     private readonly Dictionary<string, IFileStore> _targets = [];
     private FileHashes _known = FileHashes.None;
 
-    /// <summary>Whether it reads each file whole, to find those that are damaged. Otherwise it reads the last byte.</summary>
-    public bool ComparesContents { get; init; } = true;
+    /// <summary>
+    /// For a restore, it reads only each file's last byte, and ends if a store fails. Otherwise it reads each file whole, and goes on
+    /// with the other stores.
+    /// </summary>
+    public bool IsRestore { get; init; }
 
     /// <summary>Files without a hash that it replaces if they differ, although the damage may be the backup's.</summary>
     public IReadOnlySet<string> Replaceable { get; init; } = new HashSet<string>();
 
-    /// <summary>A restore, which compares no contents, has only its own backup.</summary>
-    private string NoCopy => ComparesContents ? "No backup has a sound copy." : "This backup has no sound copy.";
+    private string NoCopy => IsRestore ? "This backup has no sound copy." : "No backup has a sound copy.";
 
     private List<StoredFile> StillLost => [.. _lost.Values.Select(lost => lost.File)];
 
@@ -47,25 +49,31 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
 
     private async Task FindLostAsync(CancellationToken cancel)
     {
-        if (ComparesContents) _known = new FileHashes(backups);
+        if (!IsRestore) _known = new FileHashes(backups);
         var read = 0L;
         await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
         {
             cancel.ThrowIfCancellationRequested();
             tally.Begin($"looking for lost files, after {read++:N0} files");
-            var isChanged = false;
-            var check = !ComparesContents ? contents.CheckAsync(file, cancel)
-                : file.HasHash || _known.Of(file) is null ? contents.CompareAsync(file, cancel)
-                : contents.TryReadAsync(file, 0, CompareWithBackupAsync, cancel);
-            var problem = await check.ConfigureAwait(false);
-            if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
-                _lost[file.Id] = (file, $"{problem ?? file.Damaged} {NoCopy}");
-            else if (isChanged)
-                tally.Skip($"{file.Damaged} If its download is damaged, add: --replace-changed {file.Id}");
-
-            async Task CompareWithBackupAsync(Stream content) =>
-                isChanged = !_known.Accepts(file, await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false));
+            await (IsRestore ? ExamineAsync(file, cancel) : tally.UnlessStoreFailsAsync(file, () => ExamineAsync(file, cancel)))
+                .ConfigureAwait(false);
         }
+    }
+
+    private async Task ExamineAsync(StoredFile file, CancellationToken cancel)
+    {
+        var isChanged = false;
+        var check = IsRestore ? contents.CheckAsync(file, cancel)
+            : file.HasHash || _known.Of(file) is null ? contents.CompareAsync(file, cancel)
+            : contents.TryReadAsync(file, 0, CompareWithBackupAsync, cancel);
+        var problem = await check.ConfigureAwait(false);
+        if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
+            _lost[file.Id] = (file, $"{problem ?? file.Damaged} {NoCopy}");
+        else if (isChanged)
+            tally.Skip($"{file.Damaged} If its download is damaged, add: --replace-changed {file.Id}");
+
+        async Task CompareWithBackupAsync(Stream content) =>
+            isChanged = !_known.Accepts(file, await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false));
     }
 
     private async Task FromFolderAsync(Backup backup, CancellationToken cancel)
@@ -116,16 +124,29 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             catch (HostException cause) when (cause.FileStore is not null)
             {
                 // A restore must end, or no node could ever mark that store.
-                _lost[file.Id] = (file, $"The file {file.Id} has a sound copy in the store '{copy.Store}'. {cause.Message}");
+                SkipUnwritten(file, cause);
             }
         }
     }
 
     private async Task PutBackAsync(StoredFile file, Stream content, CancellationToken cancel)
     {
-        var target = await TargetAsync(HomeOf(file)).ConfigureAwait(false);
-        await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
-        await CountAsync(file).ConfigureAwait(false);
+        try
+        {
+            var target = await TargetAsync(HomeOf(file)).ConfigureAwait(false);
+            await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
+            await CountAsync(file).ConfigureAwait(false);
+        }
+        catch (HostException cause) when (cause.FileStore is not null && !IsRestore)
+        {
+            SkipUnwritten(file, cause);
+        }
+    }
+
+    private void SkipUnwritten(StoredFile file, HostException cause)
+    {
+        _lost.Remove(file.Id);
+        tally.Skip($"The file {file.Id} has a sound copy, but that was not put back. {cause.Message}");
     }
 
     /// <summary>The files of a store that was forgotten count as those of the database.</summary>

@@ -26,6 +26,9 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// <inheritdoc cref="FileStores.InheritAsync" />
     public IReadOnlyList<string> NotInherited { get; private set; } = [];
 
+    /// <summary>The application's stores whose files were copied to <see cref="Target"/>.</summary>
+    public List<string> Unlisted { get; private set; } = [];
+
     /// <summary>Where the copies go; null if none are made.</summary>
     public IFileStore? Target => adopts || backup.Manifest.Files is null ? null : contents.Stores.Preferred;
 
@@ -60,7 +63,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             await ExpectOriginalStoresAsync().ConfigureAwait(false);
             await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
             NotInherited = await contents.Stores.InheritAsync().ConfigureAwait(false);
-            await new FilePutBack(contents, [backup], tally) { ComparesContents = false }.RunAsync(cancel).ConfigureAwait(false);
+            await new FilePutBack(contents, [backup], tally) { IsRestore = true }.RunAsync(cancel).ConfigureAwait(false);
         }
         else if (Target is { } target)
         {
@@ -121,6 +124,8 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         var use = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
         foreach (var name in use.Where(used => used.Files > 0 && used.Store != DatabaseFileStore.Called).Select(used => used.Store))
         {
+            if (contents.Stores.IsOutOfReach(name))
+                throw new BackupException($"{contents.Stores.FaultOf(name)} Restore without --adopt.");
             if (contents.Stores.FaultOf(name) is null
                 && await ((GuardedFileStore)contents.Stores.Named(name)).HasMarkerAsync().ConfigureAwait(false))
             {
@@ -174,7 +179,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
 
     /// <summary>
     /// Forgets the original's objects that no file needs. So it does with those of the skipped files, unless this restore still has
-    /// their store: such a file is lost, not borrowed.
+    /// their store: such a file is lost, not borrowed. Those in the application's stores stay as former copies: nothing lists them.
     /// </summary>
     private async Task DetachFromOriginalAsync(IFileStore target, FileTally tally, CancellationToken cancel)
     {
@@ -188,8 +193,22 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
 
         var sql = _tables.Store.Sql;
         var originals = contents.Stores.Others.Where(store => store != target).Select(store => store.Name).ToList();
+        Unlisted = await ApplicationStoresAsync().ConfigureAwait(false);
+        var isUnlisted = $"({sql.Among("o.store", "unlisted")})";
+        (string, object)[] ofUnlisted = [.. values, ("unlisted", sql.List(Unlisted))];
         await _tables.WriteAsync(
-            $"DELETE FROM {_tables.Objects} AS o WHERE NOT {isOwn} AND NOT ({sql.Among("o.store", "stores")} AND {_tables.IsNeeded})",
-            [.. values, ("stores", sql.List(originals))]).ConfigureAwait(false);
+        [
+            new($"UPDATE {_tables.Objects} AS o SET state = {ObjectState.Replaced} WHERE NOT {isOwn} AND {isUnlisted}", ofUnlisted),
+            new(
+                $"""
+                DELETE FROM {_tables.Objects} AS o
+                WHERE NOT {isOwn} AND NOT ({sql.Among("o.store", "stores")} AND {_tables.IsNeeded}) AND NOT {isUnlisted}
+                """,
+                [.. ofUnlisted, ("stores", sql.List(originals))]),
+        ]).ConfigureAwait(false);
     }
+
+    private async Task<List<string>> ApplicationStoresAsync() =>
+        (await _tables.ReadAsync($"SELECT DISTINCT store FROM {_tables.Objects}", row => row.GetString(0)).ConfigureAwait(false))
+        .FindAll(FileStores.IsOfApplication);
 }

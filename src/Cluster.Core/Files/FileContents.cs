@@ -106,10 +106,10 @@ internal sealed class FileContents : IDisposable
         if (await store.OpenAsync(key, offset, length, cancel).ConfigureAwait(false) is { } content)
         {
             var sha256 = length == stored.Bytes ? stored.Sha256 : "";
-            return new DownloadStream(content, length, store.Name, sha256, lost: () => Lost.Add(stored));
+            return new DownloadStream(content, length, store.Name, sha256, lost: () => Lost.Add(stored, key));
         }
 
-        if (await ExistsAsync(file).ConfigureAwait(false)) Lost.Add(stored);
+        if (await ExistsAsync(file).ConfigureAwait(false)) Lost.Add(stored, key);
         return null;
     }
 

@@ -10,19 +10,20 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FileTal
 {
     private const int AtOnce = 4;
 
-    /// <summary>A file whose content cannot be read stays where it is, and is counted as skipped.</summary>
-    /// <exception cref="HostException">The database or a store has failed.</exception>
+    /// <summary>A file whose content cannot be read stays where it is, and is counted as skipped or unreached.</summary>
+    /// <exception cref="HostException">The database or the target has failed.</exception>
     public async Task RunAsync(CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);
         var use = await inventory.UseAsync().ConfigureAwait(false);
         tally.Begin("moving", use.Sum(store => store.Store == target.Name ? store.Borrowed : store.Files));
         var files = await inventory.NotInAsync(target).ConfigureAwait(false);
-        await Parallel.ForEachAsync(files, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel }, MoveAsync)
-            .ConfigureAwait(false);
+        await Parallel.ForEachAsync(
+            files, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
+            (file, stop) => new(tally.UnlessStoreFailsAsync(file, () => MoveAsync(file, stop)))).ConfigureAwait(false);
     }
 
-    private async ValueTask MoveAsync(StoredFile file, CancellationToken cancel)
+    private async Task MoveAsync(StoredFile file, CancellationToken cancel)
     {
         if (await contents.TryReadAsync(file, 0, CopyAsync, cancel).ConfigureAwait(false) is { } problem) tally.Skip(problem);
 

@@ -22,6 +22,7 @@ internal sealed class FilePrune(FileContents contents, FileTally tally)
         // A move gives an object a new key. So after a restore from before it, an unknown object may be a file's only copy.
         await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
         {
+            if (contents.Stores.IsOutOfReach(file.Store)) continue; // Nothing moves a file out of there.
             if (await contents.CheckAsync(file, cancel).ConfigureAwait(false) is not { } problem) continue;
             return $"{problem} If it was moved after the last restore's backup, an unknown object is its only copy. Run put-back with "
                 + "all stores, or restore a later backup; to give them up, add --despite-lost-files.";

@@ -58,8 +58,15 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     }
 
     /// <summary>Null if this process has a store that the database names.</summary>
-    public string? FaultOf(string name) =>
-        Find(name) is null ? $"The file store '{name}' is not configured here; {Advice} {ForgetAdvice(name)}" : null;
+    public string? FaultOf(string name) => Find(name) is not null ? null
+        : IsOutOfReach(name) ? $"The tool cannot reach the application's file store '{name}'; see \"Your own store\" in docs/files.md."
+        : $"The file store '{name}' is not configured here; {Advice} {ForgetAdvice(name)}";
+
+    /// <summary>Whether a store that the database names is an <see cref="IFileStore"/> of the application.</summary>
+    public static bool IsOfApplication(string name) => name is not (DatabaseFileStore.Called or FolderFileStore.Called or "s3");
+
+    /// <summary>Whether no setting can give this process that store.</summary>
+    public bool IsOutOfReach(string name) => !owners.IsNode && IsOfApplication(name);
 
     /// <summary>After an adoption, retires the former database in each store. Returns why not, for some.</summary>
     public async Task<List<string>> InheritAsync()
@@ -68,6 +75,12 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
         var marked = await tables.ReadAsync($"SELECT store FROM {tables.Markers}", row => row.GetString(0)).ConfigureAwait(false);
         foreach (var name in marked.Where(PlainName.Is).Union(_others.Keys))
         {
+            if (IsOutOfReach(name))
+            {
+                faults.Add($"The tool cannot reach the store '{name}', so nodes on the former database could still delete there.");
+                continue;
+            }
+
             try
             {
                 if (await ((GuardedFileStore)Named(name)).InheritAsync().ConfigureAwait(false) is { } why) faults.Add(why);

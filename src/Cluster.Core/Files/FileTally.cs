@@ -1,4 +1,5 @@
 using ActorCluster.Diagnosis;
+using ActorCluster.Entities;
 
 namespace ActorCluster.Files;
 
@@ -8,6 +9,7 @@ internal sealed class FileTally
     private readonly Lock _lock = new();
     private readonly List<string> _problems = [];
     private readonly List<string> _notes = [];
+    private readonly HashSet<string> _failedStores = [];
 
     /// <summary>What is being done, such as "verifying the backup".</summary>
     public string Stage { get; private set; } = "starting";
@@ -23,6 +25,9 @@ internal sealed class FileTally
 
     public long Skipped { get; private set; }
 
+    /// <summary>Files that were left out because their whole store has failed. <see cref="Notes"/> has the causes.</summary>
+    public long Unreached { get; private set; }
+
     /// <summary>Why the first few files were skipped.</summary>
     public List<string> Problems
     {
@@ -32,7 +37,7 @@ internal sealed class FileTally
         }
     }
 
-    /// <summary>The first few things that the operator should know of files that were not skipped.</summary>
+    /// <summary>The first few things that the operator should know beside the <see cref="Problems"/>.</summary>
     public List<string> Notes
     {
         get
@@ -74,6 +79,31 @@ internal sealed class FileTally
         lock (_lock)
         {
             if (_notes.Count < Finding.ToldMax && !_notes.Contains(text)) _notes.Add(text);
+        }
+    }
+
+    /// <summary>Runs work on one file, unless its store has failed before. A failure of that store does not stop the others.</summary>
+    public async Task UnlessStoreFailsAsync(StoredFile file, Func<Task> work)
+    {
+        try
+        {
+            bool hasFailed;
+            lock (_lock) hasFailed = _failedStores.Contains(file.Store);
+            if (!hasFailed)
+            {
+                await work().ConfigureAwait(false);
+                return;
+            }
+        }
+        catch (HostException cause) when (cause.FileStore == file.Store)
+        {
+            Note(cause.Message);
+        }
+
+        lock (_lock)
+        {
+            _failedStores.Add(file.Store);
+            Unreached++;
         }
     }
 

@@ -30,6 +30,14 @@ internal sealed class FilesFeature(
     public override void Joining(NodeContext context, MembershipAgent membership) =>
         membership.StoreLostCommits += contents.Strays.CountAgain;
 
+    /// <summary>The tool takes the seal of the node that has claimed last, so a node that is ready must have claimed.</summary>
+    /// <remarks>A failure must not keep the chat from starting. <see cref="WatchAsync"/> tries again, and reports it.</remarks>
+    public override async Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
+    {
+        if (contents.Stores.Others.Count > 0)
+            await ((Task)contents.Owners.ClaimAsync()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
         var every = node.Times.FileStoreInterval;

@@ -2,7 +2,7 @@ namespace ActorCluster.Files;
 
 /// <summary>
 /// Keeps the contents of uploaded files. To add your own store, register it as a singleton on every node, and name it in
-/// <c>Cluster:Files:Store</c>. It must be thread-safe. The message of any exception that it throws is shown to users.
+/// <c>Cluster:Files:Store</c>. It must be thread-safe. The message of any exception that it throws is shown to operators.
 /// </summary>
 /// <remarks>A key has up to 32 lower-case letters, digits and hyphens. A file's key is random, and is written once.</remarks>
 public interface IFileStore

@@ -16,16 +16,17 @@ internal sealed class LostFiles
     private long _turns;
     private DateTimeOffset _restsUntil;
 
-    public string? Warning => _files.Values.Select(entry => entry.Store).Min(StringComparer.Ordinal) is { } store
-        ? $"The file store '{store}' has lost the content of a file, or damaged it. actorcluster check --contents lists such files. "
-            + FileInventory.PutBackAdvice
+    public string? Warning => _files.ToArray().OrderBy(found => found.Value.Number).FirstOrDefault() is { Value: { } first, Key: var file }
+        ? $"The file store '{first.Store}' has lost the content of a file, or damaged it. " + (FileStores.IsOfApplication(first.Store)
+            ? $"To repair it, copy files/{file} of a backup to the key {first.Key}. Or delete its message."
+            : $"actorcluster check --contents lists such files. {FileInventory.PutBackAdvice}")
         : null;
 
     public bool Has(string file) => _files.ContainsKey(file);
 
-    public void Add(StoredFile file)
+    public void Add(StoredFile file, string key)
     {
-        _files.TryAdd(file.Id, new Entry(file.Store, Interlocked.Increment(ref _added)));
+        _files.TryAdd(file.Id, new Entry(file.Store, key, Interlocked.Increment(ref _added)));
         if (_files.ToArray() is { Length: > CountMax } all) _files.TryRemove(all.MinBy(entry => entry.Value.Number));
     }
 
@@ -49,7 +50,7 @@ internal sealed class LostFiles
         }
     }
 
-    private sealed record Entry(string Store, long Number)
+    private sealed record Entry(string Store, string Key, long Number)
     {
         public long LastTurn { get; set; }
     }

@@ -5,6 +5,7 @@ using ActorCluster.Files;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Cli;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files;
@@ -29,7 +30,11 @@ internal sealed class FileSite : IAsyncDisposable
                 TaskFailureLasts = TimeSpan.Zero,
                 FileStoreInterval = StoreInterval ?? times.FileStoreInterval,
             },
-            Services = (_, services) => services.AddS3FileStore(),
+            Services = (_, services) =>
+            {
+                services.AddS3FileStore();
+                if (OwnStore is not null) services.AddSingleton(OwnStore);
+            },
             Settings = (_, node) =>
             {
                 node.Files = options;
@@ -49,6 +54,9 @@ internal sealed class FileSite : IAsyncDisposable
 
     /// <summary>Read when a node starts.</summary>
     public TimeSpan? StoreInterval { get; set; }
+
+    /// <summary>The application's own store. Read when a node starts.</summary>
+    public IFileStore? OwnStore { get; set; }
 
     public string Database { get; }
 

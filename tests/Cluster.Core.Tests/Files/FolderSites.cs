@@ -12,8 +12,7 @@ public abstract class FolderSites(ITestOutputHelper output) : IAsyncLifetime
     protected string Share => Path.Combine(_root.FullName, "共有 share");
 
     /// <summary>The paths of the objects in <see cref="Share"/>.</summary>
-    protected string[] Objects =>
-        [.. Directory.GetFiles(Share, "*", SearchOption.AllDirectories).Where(path => Path.GetFileName(path).Length == 32)];
+    protected string[] Objects => ObjectsIn(Share);
 
     protected string OnlyObject => Objects.Single();
 
@@ -24,6 +23,9 @@ public abstract class FolderSites(ITestOutputHelper output) : IAsyncLifetime
         foreach (var site in _sites) await site.DisposeAsync();
         _root.Remove();
     }
+
+    protected static string[] ObjectsIn(string folder) =>
+        [.. Directory.GetFiles(folder, "*", SearchOption.AllDirectories).Where(path => Path.GetFileName(path).Length == 32)];
 
     protected void Elsewhere(FileStoreOptions options) => options.Folder = _root.CreateSubdirectory("elsewhere").FullName;
 

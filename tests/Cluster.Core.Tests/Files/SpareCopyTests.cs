@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using ActorCluster.Common;
+using ActorCluster.Files;
 using ActorCluster.Users;
 using Xunit.Abstractions;
 
@@ -75,6 +76,26 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await restored.MarkedAsync();
         await restored.RunAsync("files", "put-back");
         await restored.ExpectAsync(file.Id, 5);
+    }
+
+    [Fact]
+    public async Task A_store_that_is_away_does_not_stop_the_repair_of_a_file_in_another()
+    {
+        FileStoreOptions options = null!;
+        var site = await NewSite("database", given => options = given).StartAsync();
+        var inDatabase = await site.SendAsync(5);
+        options.Store = "folder";
+        await site.RestartAsync();
+        await site.SendAsync(6);
+        await site.BackUpAsync();
+        await site.AskAsync("DELETE FROM ac_file_part");
+        Directory.Move(Share, $"{Share} away");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, "put back: 0 files", inDatabase.Id, "'folder'");
+        options.Store = "database";
+
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, "put back: 1 files", "'folder'");
+
+        await site.ExpectAsync(inDatabase.Id, 5);
     }
 
     [Fact]
