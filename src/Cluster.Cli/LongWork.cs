@@ -63,7 +63,9 @@ internal sealed class LongWork(ParseResult given, FileTally tally, string nextSt
         }
         catch (Exception cause) when (IsFailure(cause) && HasBegun())
         {
-            var next = StoreErrors.DamageIn(cause) is null ? nextStep : "The database is damaged. Run check, and restore a backup.";
+            var next = StoreErrors.DamageIn(cause) is null
+                ? $"Remove that cause. {nextStep}"
+                : "The database is damaged. Run check, and restore a backup.";
             throw new UnfinishedException($"{verb}: {StoreErrors.WithCauses(cause).TrimEnd('.')}. It stopped while {Progress}. {next}");
         }
 

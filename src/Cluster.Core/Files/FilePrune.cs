@@ -20,11 +20,15 @@ internal sealed class FilePrune(FileContents contents, FileTally tally)
         if (DespiteLostFiles) return null;
 
         // A move gives an object a new key. So after a restore from before it, an unknown object may be a file's only copy.
+        var spares = new SpareCopies(contents);
+        var ofUnknown = await spares.HashesOfUnknownAsync(cancel).ConfigureAwait(false);
         await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
         {
             if (contents.Stores.IsOutOfReach(file.Store)) continue; // Nothing moves a file out of there.
-            if (await contents.CheckAsync(file, cancel).ConfigureAwait(false) is not { } problem) continue;
-            return $"{problem} If it was moved after the last restore's backup, an unknown object is its only copy. Run put-back with "
+            var mayHaveCopy = ofUnknown.Contains(file.Sha256) || spares.DoubtAbout(file) is not null;
+            var check = mayHaveCopy ? contents.CompareAsync(file, cancel) : contents.CheckAsync(file, cancel);
+            if (await check.ConfigureAwait(false) is not { } problem) continue;
+            return $"{problem} An unknown object may be its only sound copy, as after a restore from before a move. Run put-back with "
                 + "all stores, or restore a later backup; to give them up, add --despite-lost-files.";
         }
 
@@ -51,12 +55,7 @@ internal sealed class FilePrune(FileContents contents, FileTally tally)
             }
         }
 
-        // A new marker no longer tells of the earlier use.
-        foreach (var store in contents.Stores.Others.Where(_ => deletes && tally.Skipped == 0))
-        {
-            if (!(await store.StandingAsync().ConfigureAwait(false)).WasUsed) continue;
-            var record = await store.BeginMarkingAsync().ConfigureAwait(false);
-            await record().ConfigureAwait(false);
-        }
+        if (!deletes || tally.Skipped > 0) return;
+        foreach (var store in contents.Stores.Others) await store.EndEarlierUseAsync().ConfigureAwait(false);
     }
 }

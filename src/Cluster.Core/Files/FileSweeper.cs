@@ -83,6 +83,12 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         [
             new(revive, [.. values, ("store", store)]),
             new($"DELETE FROM {tables.Objects} WHERE store = @store", ("store", store)),
+            new(
+                $"""
+                INSERT INTO {tables.Markers}(store, marker) SELECT @row, marker FROM {tables.Markers} WHERE store = @store
+                ON CONFLICT (store) DO UPDATE SET marker = excluded.marker
+                """,
+                ("row", StoreMarker.ForgottenRow(store)), ("store", store)),
             new($"DELETE FROM {tables.Markers} WHERE store = @store", ("store", store)),
         ]).ConfigureAwait(false);
     }

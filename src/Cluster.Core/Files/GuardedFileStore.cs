@@ -18,7 +18,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
 
     private readonly Lock _lock = new();
     private readonly StoreMarker _marker = new(store, tables, owners);
-    private readonly StoreHeir _heir = new(store, tables, owners);
+    private readonly StoreHeir _heir = new(store, tables);
     private Task? _probe;
     private volatile string? _probeFault;
     private volatile Fault? _fault;
@@ -72,18 +72,31 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         await GuardAsync("marker", async () => key = await _marker.WriteAsync().ConfigureAwait(false), default).ConfigureAwait(false);
         return async () =>
         {
-            await GuardAsync("heir", _heir.SucceedAsync, default).ConfigureAwait(false);
+            await tables.WriteAsync($"DELETE FROM {tables.Markers} WHERE store = @row", ("row", StoreMarker.ForgottenRow(Name)))
+                .ConfigureAwait(false);
             await _marker.RecordAsync(key).ConfigureAwait(false);
         };
     }
 
-    /// <summary>Retires every other database that uses it, unless it may be an unrelated cluster's. Returns that reason, or null.</summary>
+    /// <summary>For a store that was in use, and now has only this database's objects. The id stays, and with it the heir.</summary>
+    public async Task EndEarlierUseAsync()
+    {
+        if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } key || !StoreMarker.IsOfUsedStore(key)) return;
+        await GuardAsync("marker", async () => key = await _marker.WriteAsync(id: StoreMarker.IdOf(key)).ConfigureAwait(false), default)
+            .ConfigureAwait(false);
+        await _marker.RecordAsync(key).ConfigureAwait(false);
+    }
+
+    /// <summary>Retires every other database that has its marker. Returns why one that uses it may be left, or null.</summary>
     public async Task<string?> InheritAsync()
     {
-        if (await _marker.RecordedAsync().ConfigureAwait(false) is not null) await ProbeAsync().ConfigureAwait(false);
-        if ((await StandingAsync().ConfigureAwait(false)).WhyNoInheritance is { } why) return why;
+        if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } marker)
+            return $"This database has never used the store '{Name}', so no other is retired there.";
+        await ProbeAsync().ConfigureAwait(false);
         await GuardAsync("heir", _heir.BecomeAsync, default).ConfigureAwait(false);
-        return null;
+        return StoreMarker.IsOfUsedStore(marker)
+            ? $"The store '{Name}' had objects before this database began to use it. Their database is not retired there."
+            : null;
     }
 
     public async Task<StoreStanding> StandingAsync()
@@ -92,7 +105,6 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         var isCopy = await owners.HasForeignAsync().ConfigureAwait(false);
         return new(Name)
         {
-            IsKnown = marker is not null,
             WasUsed = StoreMarker.IsOfUsedStore(marker),
             IsRetired = await IsRetiredAsync().ConfigureAwait(false),
             IsCopy = isCopy,
@@ -101,7 +113,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     }
 
     /// <summary>Checks the marker, and then the heir.</summary>
-    /// <returns><see cref="StoreStanding.WhyNoChange"/>, without the queries of the other rules.</returns>
+    /// <returns><see cref="StoreStanding.WhyNoChange"/>.</returns>
     public async Task<string?> WhyNoChangeAsync()
     {
         await ProbeAsync().ConfigureAwait(false);

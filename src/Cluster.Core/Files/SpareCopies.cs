@@ -81,6 +81,26 @@ internal sealed class SpareCopies(FileContents contents)
         }
     }
 
+    /// <summary>The hashes of the objects without a row that can be read.</summary>
+    /// <exception cref="HostException">A store has failed.</exception>
+    public async Task<HashSet<string>> HashesOfUnknownAsync(CancellationToken cancel)
+    {
+        HashSet<string> hashes = [];
+        var tables = contents.Tables;
+        var longest = await tables.ReadAsync($"SELECT coalesce(max(bytes), 0) FROM {tables.Files}", row => row.GetInt64(0))
+            .ConfigureAwait(false);
+        foreach (var store in contents.Stores.Others.Where(_ => longest is [> 0]))
+        {
+            await store.ProbeAsync().ConfigureAwait(false);
+            await foreach (var key in contents.Strays.WithoutRowAsync(store, cancel).ConfigureAwait(false))
+            {
+                if (await HashOfUnknownAsync(store, key, longest[0], cancel).ConfigureAwait(false) is { } hash) hashes.Add(hash);
+            }
+        }
+
+        return hashes;
+    }
+
     /// <summary>Passes a copy to a reader. False if it is gone, damaged or unreadable; the reader may then have got a part.</summary>
     public async Task<bool> TryReadAsync(SpareCopy copy, Func<Stream, Task> read, CancellationToken cancel)
     {

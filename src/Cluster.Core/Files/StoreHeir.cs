@@ -4,53 +4,54 @@ using System.Text;
 namespace ActorCluster.Files;
 
 /// <summary>
-/// Which database has adopted a store last. Any other is retired, and must change nothing there. The heir has a token, both
-/// in an object beside the <see cref="StoreMarker"/> and in its database.
+/// Which of the databases that share a <see cref="StoreMarker"/> has adopted its store last. The others are retired, and must change
+/// nothing there. The heir has a random token, both in an object that is called after the marker and in its database.
 /// </summary>
-internal sealed class StoreHeir(IFileStore store, FileTables tables, FileOwners owners)
+/// <remarks>Copies and restores share their markers. An unrelated database has its own, so neither can retire the other.</remarks>
+internal sealed class StoreHeir(IFileStore store, FileTables tables)
 {
-    private const string Key = "marker-heir";
     private const int TokenLength = 32;
 
     /// <summary>Its row in <see cref="FileTables.Markers"/>. No store's name has a space.</summary>
-    private (string, object) Row => ("store", $"{store.Name} heir");
+    private string Row => $"{store.Name} heir";
 
-    /// <summary>The object comes first, so that a store that takes no writes does not retire the present heir.</summary>
+    /// <summary>The objects come first, so that a store that takes no writes does not retire the present heir.</summary>
     public async Task BecomeAsync()
     {
         var token = RandomNumberGenerator.GetHexString(TokenLength, lowercase: true);
-        await WriteAsync(token).ConfigureAwait(false);
-        await RecordAsync(token).ConfigureAwait(false);
+        foreach (var key in (await RecordedAsync().ConfigureAwait(false)).Keys)
+            await store.WriteAsync(key, new MemoryStream(Encoding.ASCII.GetBytes(token)), TokenLength, default).ConfigureAwait(false);
+        await tables.WriteAsync(
+            $"INSERT INTO {tables.Markers}(store, marker) VALUES(@row, @token) ON CONFLICT (store) DO UPDATE SET marker = @token",
+            ("row", Row), ("token", token)).ConfigureAwait(false);
     }
 
-    /// <summary>Takes over a store without files, in which the former heir has nothing to lose.</summary>
-    /// <remarks>Several nodes may do so at once. They derive the same token, and it is their own before any of them can read it.</remarks>
-    public async Task SucceedAsync()
+    /// <summary>False also if nobody has adopted the store, or the write of the token was cut off.</summary>
+    public async Task<bool> IsAnotherAsync()
     {
-        if (await OthersTokenAsync().ConfigureAwait(false) is not { } former) return;
-        if (await StoreMarker.HasObjectsAsync(store).ConfigureAwait(false)) return;
-        var seed = Encoding.ASCII.GetBytes(former + await owners.ClaimAsync().ConfigureAwait(false));
-        var token = Convert.ToHexStringLower(SHA256.HashData(seed))[..TokenLength];
-        await RecordAsync(token).ConfigureAwait(false);
-        await WriteAsync(token).ConfigureAwait(false);
+        var (keys, own) = await RecordedAsync().ConfigureAwait(false);
+        var token = new byte[TokenLength];
+        foreach (var key in keys)
+        {
+            await using var content = await store.OpenAsync(key, 0, TokenLength, default).ConfigureAwait(false);
+            if (content is not null && await content.ReadAtLeastAsync(token, TokenLength, false).ConfigureAwait(false) == TokenLength
+                && Encoding.ASCII.GetString(token) != own)
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
-    public async Task<bool> IsAnotherAsync() => await OthersTokenAsync().ConfigureAwait(false) is not null;
-
-    /// <summary>Null also if nobody has adopted the store, or the write of the token was cut off.</summary>
-    private async Task<string?> OthersTokenAsync()
+    /// <summary>A marker that was forgotten still counts, in case the store is the same.</summary>
+    private async Task<(List<string> Keys, string? Token)> RecordedAsync()
     {
-        await using var content = await store.OpenAsync(Key, 0, TokenLength, default).ConfigureAwait(false);
-        var bytes = new byte[TokenLength];
-        if (content is null || await content.ReadAtLeastAsync(bytes, TokenLength, false).ConfigureAwait(false) < TokenLength) return null;
-        var own = await tables.ReadAsync($"SELECT marker FROM {tables.Markers} WHERE store = @store", row => row.GetString(0), Row)
-            .ConfigureAwait(false);
-        return Encoding.ASCII.GetString(bytes) is var token && own.Contains(token) ? null : token;
+        var rows = await tables.ReadAsync(
+            $"SELECT store, marker FROM {tables.Markers} WHERE store IN (@store, @forgotten, @row)",
+            row => (IsToken: row.GetString(0) == Row, Value: row.GetString(1)),
+            ("store", store.Name), ("forgotten", StoreMarker.ForgottenRow(store.Name)), ("row", Row)).ConfigureAwait(false);
+        var keys = rows.Where(row => !row.IsToken).Select(row => GuardedFileStore.Checked($"marker-heir-{StoreMarker.IdOf(row.Value)}"));
+        return ([.. keys], rows.Find(row => row.IsToken).Value);
     }
-
-    private Task WriteAsync(string token) => store.WriteAsync(Key, new MemoryStream(Encoding.ASCII.GetBytes(token)), TokenLength, default);
-
-    private Task RecordAsync(string token) => tables.WriteAsync(
-        $"INSERT INTO {tables.Markers}(store, marker) VALUES(@store, @token) ON CONFLICT (store) DO UPDATE SET marker = @token",
-        Row, ("token", token));
 }

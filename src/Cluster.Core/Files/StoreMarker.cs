@@ -12,9 +12,11 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     /// <summary>Whether the store had objects, which no lost file explains, when it got that marker.</summary>
     public static bool IsOfUsedStore(string? key) => key?.StartsWith(OfUsedStore, StringComparison.Ordinal) == true;
 
-    /// <summary>Whether a store has objects of files. False if it cannot list them.</summary>
-    public static async Task<bool> HasObjectsAsync(IFileStore store) =>
-        store is IListedFileStore listed && await listed.KeysAsync(default).AnyAsync(GuardedFileStore.IsOfFile).ConfigureAwait(false);
+    /// <summary>The random part of a marker's key.</summary>
+    public static string IdOf(string key) => key.Split('-')[^1];
+
+    /// <summary>The row in <see cref="FileTables.Markers"/> with the marker that a store had when it was last forgotten.</summary>
+    public static string ForgottenRow(string store) => $"{store} forgotten";
 
     /// <param name="mayMark">
     /// Whether it may adopt a store in which this cluster needs nothing. The tool may not, since nodes must be able to read it.
@@ -35,7 +37,6 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
         {
             var isUsed = await HasOthersObjectsAsync().ConfigureAwait(false);
             var key = await WriteAsync(isUsed ? OfUsedStore : Plain).ConfigureAwait(false);
-            await new StoreHeir(store, tables, owners).SucceedAsync().ConfigureAwait(false);
             await RecordAsync(key, unused, values).ConfigureAwait(false);
             recorded = await RecordedAsync().ConfigureAwait(false);
             if (await IsThereAsync(recorded).ConfigureAwait(false)) return;
@@ -50,9 +51,9 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     }
 
     /// <summary>Writes a new one, and returns its key.</summary>
-    public async Task<string> WriteAsync(string beginning = Plain)
+    public async Task<string> WriteAsync(string beginning = Plain, string? id = null)
     {
-        var key = $"{beginning}{RandomNumberGenerator.GetHexString(16, lowercase: true)}";
+        var key = GuardedFileStore.Checked($"{beginning}{id ?? RandomNumberGenerator.GetHexString(16, lowercase: true)}");
         var text = "ActorCluster keeps files here. Do not delete this one.\n"u8.ToArray();
         await store.WriteAsync(key, new MemoryStream(text), text.Length, default).ConfigureAwait(false);
         return key;
@@ -68,9 +69,7 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
         """,
         [.. values, ("store", store.Name), ("marker", key)]);
 
-    public async Task<string?> RecordedAsync() => (await tables.ReadAsync(
-        $"SELECT marker FROM {tables.Markers} WHERE store = @store", row => row.GetString(0), ("store", store.Name)).ConfigureAwait(false))
-        .FirstOrDefault();
+    public Task<string?> RecordedAsync() => RecordedAsync(store.Name);
 
     public async Task<bool> IsThereAsync(string? key)
     {
@@ -79,10 +78,17 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
         return marker is not null;
     }
 
+    private async Task<string?> RecordedAsync(string row) => (await tables.ReadAsync(
+        $"SELECT marker FROM {tables.Markers} WHERE store = @row", found => found.GetString(0), ("row", row)).ConfigureAwait(false))
+        .FirstOrDefault();
+
+    /// <summary>Files without a content explain the objects of a store that was forgotten, unless that had others' objects too.</summary>
     private async Task<bool> HasOthersObjectsAsync()
     {
-        var ofForgottenStore = $"SELECT 1 FROM {tables.FilesWithObjects} WHERE f.message >= 0 AND {tables.HasNoContent} LIMIT 1";
-        return await HasObjectsAsync(store).ConfigureAwait(false)
-            && await tables.ReadAsync(ofForgottenStore, _ => true).ConfigureAwait(false) is [];
+        if (store is not IListedFileStore listed) return false;
+        if (!await listed.KeysAsync(default).AnyAsync(GuardedFileStore.IsOfFile).ConfigureAwait(false)) return false;
+        var withoutContent = $"SELECT 1 FROM {tables.FilesWithObjects} WHERE f.message >= 0 AND {tables.HasNoContent} LIMIT 1";
+        return IsOfUsedStore(await RecordedAsync(ForgottenRow(store.Name)).ConfigureAwait(false))
+            || await tables.ReadAsync(withoutContent, _ => true).ConfigureAwait(false) is [];
     }
 }

@@ -4,10 +4,7 @@ namespace ActorCluster.Files;
 /// <param name="Store">The store's name.</param>
 internal sealed record StoreStanding(string Store)
 {
-    /// <summary>The database has recorded a <see cref="StoreMarker"/> of it.</summary>
-    public bool IsKnown { get; init; }
-
-    /// <summary>It had objects when it got that marker.</summary>
+    /// <summary>It had objects when the database recorded its <see cref="StoreMarker"/>.</summary>
     public bool WasUsed { get; init; }
 
     /// <summary>Another database is its <see cref="StoreHeir"/>.</summary>
@@ -27,11 +24,6 @@ internal sealed record StoreStanding(string Store)
     public string? WhyNoPutBack => IsRetired || !IsBorrowed ? null
         : $"The file store '{Store}' belongs to the cluster of which this database is a copy, so the files went to the database instead. "
             + "If that cluster is gone for good, run: actorcluster files adopt";
-
-    /// <summary>A database that is retired in a used store must still have a way out.</summary>
-    public string? WhyNoInheritance => !IsKnown ? $"This database has never used the store '{Store}', so no other is retired there."
-        : WasUsed && !IsRetired ? $"The store '{Store}' had objects before this database began to use it, so no other is retired there."
-        : null;
 
     /// <summary>For a store that has objects which the database does not know.</summary>
     public string StrayWarning => WasUsed

@@ -90,8 +90,9 @@ internal sealed class FileSite : IAsyncDisposable
         return this;
     }
 
-    public Task MarkedAsync() =>
-        TestCluster.UntilAsync("the node has marked its store", () => CountAsync(FileTables.MarkersName), count => count > 0);
+    public Task MarkedAsync() => TestCluster.UntilAsync(
+        "the node has marked its store",
+        () => AskAsync($"SELECT count(*) FROM {Address.Table(FileTables.MarkersName)} WHERE store NOT LIKE '% %'"), count => count is > 0L);
 
     public async Task RestartAsync()
     {

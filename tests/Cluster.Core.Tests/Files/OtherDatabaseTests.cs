@@ -117,6 +117,39 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
     }
 
     [Fact]
+    public async Task Unrelated_databases_in_one_store_do_not_retire_each_other_but_each_retires_its_own_former_one()
+    {
+        var live = await NewSite().StartAsync();
+        await live.SendAsync(5);
+        await live.RunAsync("files", "adopt", "--yes");
+        var unrelated = await NewSite().StartAsync();
+        await unrelated.SendAsync(6);
+
+        await unrelated.ExpectToolAsync(["check"], 0, "its own folder");
+        await unrelated.RunAsync("files", "adopt", "--yes");
+
+        await live.RunAsync("backup", live.Backups);
+        var backup = await unrelated.BackUpAsync();
+        await unrelated.ExpectToolAsync(["files", "prune", "--yes", "--despite-earlier-use"], 0, "pruned: 1 files");
+        await unrelated.RunAsync("files", "prune", "--yes");
+        await NewSite().RunAsync("restore", backup, "--adopt");
+        await unrelated.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "has adopted");
+    }
+
+    [Fact]
+    public async Task Forgetting_a_store_does_not_forget_that_it_had_the_objects_of_another_database()
+    {
+        await (await NewSite().StartAsync()).SendAsync(5);
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(6);
+        await site.RunAsync("files", "forget", "folder", "--yes");
+        await site.SendAsync(7);
+        await site.RunAsync("files", "put-back");
+
+        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "--despite-earlier-use");
+    }
+
+    [Fact]
     public async Task A_new_database_takes_an_adopted_store_once_that_is_empty()
     {
         var former = await NewSite().StartAsync();

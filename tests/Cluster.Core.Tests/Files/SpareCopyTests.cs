@@ -153,6 +153,25 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
     }
 
+    [Fact]
+    public async Task An_unknown_object_is_not_pruned_while_it_is_the_sound_copy_of_a_damaged_file()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        var current = OnlyObject;
+        var unknown = Path.Combine(Directory.CreateDirectory(Path.Combine(Share, "00")).FullName, new string('0', 32));
+        File.Copy(current, unknown);
+        await File.WriteAllBytesAsync(current, new byte[5]);
+
+        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, file.Id, "put-back");
+        using (File.OpenHandle(unknown, share: FileShare.None))
+            await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, file.Id);
+
+        await site.RunAsync("files", "put-back");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1 files");
+        await site.ExpectAsync(file.Id, 5);
+    }
+
     private async Task<(FileSite Site, string Id)> MovedToFolderAsync(int bytes = 5)
     {
         var site = await NewSite("database").StartAsync();
