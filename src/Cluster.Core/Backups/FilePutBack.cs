@@ -169,6 +169,6 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     private async Task CountAsync(StoredFile file)
     {
         _lost.Remove(file.Id);
-        if (await contents.ExistsAsync(file.Id).ConfigureAwait(false)) tally.Count(file.Bytes);
+        if (await contents.IsWantedAsync(file.Id).ConfigureAwait(false)) tally.Count(file.Bytes);
     }
 }

@@ -135,7 +135,8 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             throw new BackupException(
                 $"The file store '{name}' is not given, not mounted, or not the one that the backup was made from. Give that one. "
                 + (backup.Manifest.Files is null
-                    ? "The backup has no files. If they were moved since, restore without --adopt, then run files forget and put-back."
+                    ? "The backup has no files. If they were moved since, restore without --adopt, start a node, and then run "
+                        + "files forget and put-back."
                     : "If it is gone, give an empty folder or prefix, or none, without --adopt."));
         }
     }

@@ -70,7 +70,7 @@ internal sealed class FileContents : IDisposable
             catch (HostException)
             {
                 // A deletion aborts the write of its file, which is no failure of the store.
-                if (await ExistsAsync(file, "message >= 0").ConfigureAwait(false)) throw;
+                if (await IsWantedAsync(file).ConfigureAwait(false)) throw;
             }
 
             return;
@@ -109,7 +109,7 @@ internal sealed class FileContents : IDisposable
             return new DownloadStream(content, length, store.Name, sha256, lost: () => Lost.Add(stored, key));
         }
 
-        if (await ExistsAsync(file).ConfigureAwait(false)) Lost.Add(stored, key);
+        if (await IsWantedAsync(file).ConfigureAwait(false)) Lost.Add(stored, key);
         return null;
     }
 
@@ -140,7 +140,7 @@ internal sealed class FileContents : IDisposable
             if (cause.IsDamage) problem = file.Damaged;
         }
 
-        return await ExistsAsync(file.Id).ConfigureAwait(false) ? problem : null;
+        return await IsWantedAsync(file.Id).ConfigureAwait(false) ? problem : null;
     }
 
     /// <summary>Reads a file's last byte. In the database, it also counts its pieces.</summary>
@@ -165,6 +165,9 @@ internal sealed class FileContents : IDisposable
     public async Task<bool> ExistsAsync(string file, string condition = "TRUE") =>
         await Tables.ReadAsync($"SELECT 1 FROM {Tables.Files} WHERE id = @file AND {condition}", _ => true, ("file", file))
             .ConfigureAwait(false) is [_];
+
+    /// <summary>Whether it is whole, and no erasure has begun to take it.</summary>
+    public Task<bool> IsWantedAsync(string file) => ExistsAsync(file, "message >= 0");
 
     public void Dispose()
     {

@@ -43,7 +43,7 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
         }
 
         throw new IOException(recorded is null
-            ? "No node has reached it yet. Configure it on the nodes first."
+            ? "No node has reached it yet. Configure it on the nodes first, and give them a minute."
             : $"It lacks the object {recorded}, so it is not mounted, or is not the one that " + (isUnused
                 ? "the nodes use."
                 : "has the files. If only that object was deleted, create it with any text (in a folder, below ma/). "

@@ -186,6 +186,20 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         await NewSite(change: Elsewhere).ExpectToolAsync(["restore", backup], 1, "sha256sum files/* > files.sha256");
     }
 
+    [Fact]
+    public async Task A_file_that_an_erasure_takes_after_it_was_listed_is_not_lost()
+    {
+        var site = await NewSite().StartAsync();
+        var id = (await site.SendAsync(5)).Id;
+        var files = (RoomFiles)site.Node.Get<IRoomFiles>();
+        var listed = await new FileInventory(files.Contents).FindAsync(id);
+        await files.WithdrawAllOfAsync("ann");
+        File.Delete(OnlyObject);
+
+        Assert.Null(await files.Contents.CompareAsync(listed!, default));
+        Assert.False(files.Contents.Lost.Has(id));
+    }
+
     [Theory]
     [InlineData("folder")]
     [InlineData("database")]
