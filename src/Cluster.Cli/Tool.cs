@@ -37,14 +37,31 @@ internal static class Tool
         }
         catch (UnfinishedException unfinished)
         {
-            await error.WriteLineAsync($"actorcluster: {Output.Plain(unfinished.Message)}").ConfigureAwait(false);
-            return unfinished.ExitCode;
+            return await EndAsync(error, unfinished.Message, unfinished.ExitCode).ConfigureAwait(false);
         }
         catch (Exception refusal) when (refusal is RefusalException or ClusterStartException or HostException)
         {
-            await error.WriteLineAsync($"actorcluster: {Output.Plain(refusal.Message)}").ConfigureAwait(false);
-            return ExitCodes.Refused;
+            return await EndAsync(error, refusal.Message, ExitCodes.Refused).ConfigureAwait(false);
         }
+        catch (IOException cause)
+        {
+            var message = $"reading or writing failed, perhaps of the output: {cause.Message.TrimEnd('.')}. The work may be unfinished.";
+            return await EndAsync(error, message, 1).ConfigureAwait(false);
+        }
+    }
+
+    private static async Task<int> EndAsync(TextWriter error, string message, int exitCode)
+    {
+        try
+        {
+            await error.WriteLineAsync($"actorcluster: {Output.Plain(message)}").ConfigureAwait(false);
+        }
+        catch (IOException)
+        {
+            // The exit code is all that can still reach the caller.
+        }
+
+        return exitCode;
     }
 
     private static RootCommand Root()

@@ -73,7 +73,7 @@ public sealed partial class ClusterClient
     /// <param name="cancel">Ends the waiting for its beginning.</param>
     /// <returns>Its content as it comes; to be disposed.</returns>
     /// <exception cref="CommandRefusedException">
-    /// <see cref="ErrorCodes.NoSuchFile"/>: there is none, or the user may not read that message.
+    /// <see cref="ErrorCodes.NoSuchFile"/>: there is none, or the user may not read that message. Or <see cref="ErrorCodes.FileDamaged"/>.
     /// </exception>
     /// <exception cref="ClusterClientException">No node could be reached for it (<see cref="ErrorCodes.Unreachable"/>).</exception>
     public async Task<Stream> OpenFileAsync(string room, string id, CancellationToken cancel = default)

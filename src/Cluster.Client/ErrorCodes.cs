@@ -99,6 +99,9 @@ public static class ErrorCodes
     /// <summary>A file transfer was incomplete several times.</summary>
     public const string FileCutOff = "FileCutOff";
 
+    /// <summary>The server's copy of a file differs from what was uploaded, until its operator repairs it.</summary>
+    public const string FileDamaged = "FileDamaged";
+
     /// <summary>The user has uploaded too many files that are not attached to a message. They are deleted after a day.</summary>
     public const string TooManyFiles = "TooManyFiles";
 

@@ -251,7 +251,7 @@ public interface IChatRooms
     /// <param name="offset">The first byte, from 0 to the file's length.</param>
     /// <param name="cancel">Ends the wait for the stream.</param>
     /// <remarks>
-    /// The stream cannot seek. It throws an <see cref="IOException"/> if the store fails or the file is deleted meanwhile.
+    /// The stream cannot seek. It throws an <see cref="IOException"/> if the store fails, or the file is damaged or deleted meanwhile.
     /// </remarks>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<Stream?> OpenFileAsync(string room, string fileId, long offset = 0, CancellationToken cancel = default) => throw Unsupported();

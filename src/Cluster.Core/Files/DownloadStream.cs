@@ -7,7 +7,10 @@ namespace ActorCluster.Files;
 internal sealed class DownloadException(string message, Exception? cause = null) : IOException(message, cause)
 {
     /// <summary>The content has its length, and another hash.</summary>
-    public bool IsDamage { get; init; }
+    public bool IsDamage { get; private init; }
+
+    public static DownloadException OfDamage(string store) =>
+        new($"The file in the store '{store}' differs from what was uploaded.") { IsDamage = true };
 }
 
 /// <summary>
@@ -25,6 +28,8 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
 
     private readonly HashingStream? _hashed = sha256.Length > 0 ? new(source) : null;
     private long _left = length;
+
+    public string Store => store;
 
     /// <summary>For an object of unknown length.</summary>
     public bool MayEndEarly { get; init; }
@@ -58,7 +63,7 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
         lost?.Invoke();
         throw read == 0
             ? new DownloadException($"The file store '{store}' lacks the last {_left} bytes of the file.")
-            : new DownloadException($"The file in the store '{store}' differs from what was uploaded.") { IsDamage = true };
+            : DownloadException.OfDamage(store);
     }
 
     protected override void Dispose(bool disposing)

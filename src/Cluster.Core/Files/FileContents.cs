@@ -43,7 +43,8 @@ internal sealed class FileContents : IDisposable
     /// <summary>Stores the content of a new file. Returns the statement that records its hash, for the commit that completes it.</summary>
     public async Task<StoreStatement> AddAsync(string file, Stream content, long length, CancellationToken cancel)
     {
-        await using var hashed = new HashingStream(content);
+        var checksums = new PieceChecksums();
+        await using var hashed = new HashingStream(content, checksums);
 
         // A store that never worked throws here, and so gets no row, which erasures would wait for.
         await (Stores.Preferred is GuardedFileStore other && MayLeaveDatabase()
@@ -51,8 +52,11 @@ internal sealed class FileContents : IDisposable
             ? WriteObjectAsync(file, hashed, length, other, cancel)
             : Stores.Database.WriteAsync(file, hashed, length, cancel)).ConfigureAwait(false);
         return new(
-            $"INSERT INTO {Tables.Hashes}(file, sha256) SELECT id, @sha256 FROM {Tables.Files} WHERE id = @file ON CONFLICT DO NOTHING",
-            ("file", file), ("sha256", hashed.Sha256));
+            $"""
+            INSERT INTO {Tables.Hashes}(file, sha256, checksums)
+            SELECT id, @sha256, @checksums FROM {Tables.Files} WHERE id = @file ON CONFLICT DO NOTHING
+            """,
+            ("file", file), ("sha256", hashed.Sha256), ("checksums", checksums.ToArray()));
     }
 
     /// <summary>
@@ -95,13 +99,20 @@ internal sealed class FileContents : IDisposable
         """,
         ("file", file));
 
+    /// <summary>Where a file's content is now; empty if the file is gone.</summary>
+    public async Task<List<(string Key, StoredFile File)>> LocateAsync(string file) => await Tables.ReadAsync(
+        $"""
+        SELECT {await StoredFile.ColumnsAsync(Tables).ConfigureAwait(false)}, coalesce(o.id, f.id)
+        FROM {Tables.FilesWithObjects} WHERE f.id = @file
+        """,
+        row => (row.GetString(row.FieldCount - 1), StoredFile.Read(row)), ("file", file)).ConfigureAwait(false);
+
     /// <returns>
     /// A part of a file's content; null if it is gone. The stream throws <see cref="DownloadException"/> if it is cut short, or if
     /// it is the whole file and that is damaged.
     /// </returns>
-    public async Task<ForwardStream?> OpenAsync(string file, long offset, long length, CancellationToken cancel)
+    public async Task<DownloadStream?> OpenAsync(string key, StoredFile stored, long offset, long length, CancellationToken cancel)
     {
-        if (await LocateAsync(file).ConfigureAwait(false) is not [var (key, stored), ..]) return null;
         var store = Stores.Recorded(stored.Store);
         if (await store.OpenAsync(key, offset, length, cancel).ConfigureAwait(false) is { } content)
         {
@@ -109,7 +120,7 @@ internal sealed class FileContents : IDisposable
             return new DownloadStream(content, length, store.Name, sha256, lost: () => Lost.Add(stored, key));
         }
 
-        if (await IsWantedAsync(file).ConfigureAwait(false)) Lost.Add(stored, key);
+        if (await IsWantedAsync(stored.Id).ConfigureAwait(false)) Lost.Add(stored, key);
         return null;
     }
 
@@ -121,7 +132,8 @@ internal sealed class FileContents : IDisposable
         var problem = file.Lost;
         try
         {
-            await using var content = await OpenAsync(file.Id, offset, file.Bytes - offset, cancel).ConfigureAwait(false);
+            if (await LocateAsync(file.Id).ConfigureAwait(false) is not [var (key, current), ..]) return null;
+            await using var content = await OpenAsync(key, current, offset, file.Bytes - offset, cancel).ConfigureAwait(false);
             if (content is not null)
             {
                 await read(content).ConfigureAwait(false);
@@ -174,13 +186,6 @@ internal sealed class FileContents : IDisposable
         Stores.Dispose();
         Tables.Dispose();
     }
-
-    private async Task<List<(string Key, StoredFile File)>> LocateAsync(string file) => await Tables.ReadAsync(
-        $"""
-        SELECT {await StoredFile.ColumnsAsync(Tables).ConfigureAwait(false)}, coalesce(o.id, f.id)
-        FROM {Tables.FilesWithObjects} WHERE f.id = @file
-        """,
-        row => (row.GetString(row.FieldCount - 1), StoredFile.Read(row)), ("file", file)).ConfigureAwait(false);
 
     private async Task WriteObjectAsync(string file, Stream content, long length, GuardedFileStore target, CancellationToken cancel)
     {

@@ -43,7 +43,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     /// <summary>The <see cref="StoreMarker"/> of each store.</summary>
     public string Markers { get; } = store.Table(MarkersName);
 
-    /// <summary>The SHA-256 of each file as it was uploaded. Nodes of 0.3.0 and older store none.</summary>
+    /// <summary>The SHA-256 and <see cref="PieceChecksums"/> of each file as it was uploaded. Nodes before 0.4.0 store none.</summary>
     public string Hashes { get; } = store.Table(HashesName);
 
     /// <summary>The first migration.</summary>
@@ -80,7 +80,12 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
 
     /// <summary>The third migration.</summary>
     public static IReadOnlyList<string> ForHashes(StoreAddress store) =>
-        [$"CREATE TABLE IF NOT EXISTS {store.Table(HashesName)}(file TEXT PRIMARY KEY, sha256 TEXT NOT NULL)"];
+    [
+        $"""
+        CREATE TABLE IF NOT EXISTS {store.Table(HashesName)}(
+            file TEXT PRIMARY KEY, sha256 TEXT NOT NULL, checksums {store.Sql.BlobType} NOT NULL)
+        """,
+    ];
 
     /// <summary>The tool also works on a database that no node of this release has migrated.</summary>
     public async Task<bool> HasHashesAsync() => _hasHashes

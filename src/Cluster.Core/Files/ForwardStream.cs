@@ -3,7 +3,7 @@ namespace ActorCluster.Files;
 /// <summary>A stream that can only be read from its start to its end.</summary>
 internal abstract class ForwardStream : Stream
 {
-    /// <summary>Files are stored in the database, and copied, in pieces of this size.</summary>
+    /// <summary>Files are stored in the database, checked and copied in pieces of this size.</summary>
     public const int PieceBytes = 256 * 1024;
 
     public override bool CanRead => true;

@@ -4,7 +4,8 @@ namespace ActorCluster.Files;
 
 /// <summary>Computes the SHA-256 of what is read from another stream.</summary>
 /// <param name="source">Left open.</param>
-internal sealed class HashingStream(Stream source) : ForwardStream
+/// <param name="checksums">Gets the same bytes.</param>
+internal sealed class HashingStream(Stream source, PieceChecksums? checksums = null) : ForwardStream
 {
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
 
@@ -15,6 +16,7 @@ internal sealed class HashingStream(Stream source) : ForwardStream
     {
         var read = await source.ReadAsync(buffer, cancellationToken).ConfigureAwait(false);
         _hash.AppendData(buffer.Span[..read]);
+        checksums?.Append(buffer.Span[..read]);
         return read;
     }
 

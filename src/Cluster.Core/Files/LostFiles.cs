@@ -22,8 +22,6 @@ internal sealed class LostFiles
             : $"actorcluster check --contents lists such files. {FileInventory.PutBackAdvice}")
         : null;
 
-    public bool Has(string file) => _files.ContainsKey(file);
-
     public void Add(StoredFile file, string key)
     {
         _files.TryAdd(file.Id, new Entry(file.Store, key, Interlocked.Increment(ref _added)));

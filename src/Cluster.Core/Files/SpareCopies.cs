@@ -22,11 +22,11 @@ internal sealed class SpareCopies(FileContents contents)
     public string? DoubtAbout(StoredFile file) => _doubts.GetValueOrDefault(file.Id) ?? (HashOf(file) is null ? null : _doubtOfUnknown);
 
     /// <summary>The newest former copy that opens, which is not read first.</summary>
-    public async Task<ForwardStream?> OpenFormerAsync(StoredFile file, long length, CancellationToken cancel)
+    public async Task<DownloadStream?> OpenFormerAsync(StoredFile file, long offset, long length, CancellationToken cancel)
     {
         foreach (var copy in await FormerAsync(file).ConfigureAwait(false))
         {
-            if (await TryOpenAsync(copy, length, cancel).ConfigureAwait(false) is { } content) return content;
+            if (await TryOpenAsync(copy, offset, length, cancel).ConfigureAwait(false) is { } content) return content;
         }
 
         return null;
@@ -34,7 +34,7 @@ internal sealed class SpareCopies(FileContents contents)
 
     public async Task<bool> HasFormerAsync(StoredFile file, CancellationToken cancel)
     {
-        await using var content = await OpenFormerAsync(file, 1, cancel).ConfigureAwait(false);
+        await using var content = await OpenFormerAsync(file, 0, 1, cancel).ConfigureAwait(false);
         return content is not null;
     }
 
@@ -104,7 +104,7 @@ internal sealed class SpareCopies(FileContents contents)
     /// <summary>Passes a copy to a reader. False if it is gone, damaged or unreadable; the reader may then have got a part.</summary>
     public async Task<bool> TryReadAsync(SpareCopy copy, Func<Stream, Task> read, CancellationToken cancel)
     {
-        await using var content = await TryOpenAsync(copy, copy.File.Bytes, cancel).ConfigureAwait(false);
+        await using var content = await TryOpenAsync(copy, 0, copy.File.Bytes, cancel).ConfigureAwait(false);
         if (content is null) return false;
         try
         {
@@ -162,11 +162,11 @@ internal sealed class SpareCopies(FileContents contents)
         }
     }
 
-    private async Task<ForwardStream?> TryOpenAsync(SpareCopy copy, long length, CancellationToken cancel)
+    private async Task<DownloadStream?> TryOpenAsync(SpareCopy copy, long offset, long length, CancellationToken cancel)
     {
         try
         {
-            var content = await contents.Stores.Recorded(copy.Store).OpenAsync(copy.Key, 0, length, cancel).ConfigureAwait(false);
+            var content = await contents.Stores.Recorded(copy.Store).OpenAsync(copy.Key, offset, length, cancel).ConfigureAwait(false);
             var sha256 = length == copy.File.Bytes ? HashOf(copy.File) : null;
             return content is null ? null : new DownloadStream(content, length, copy.Store, sha256 ?? "");
         }

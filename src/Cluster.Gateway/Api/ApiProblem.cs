@@ -29,7 +29,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
         "BadRange" => 416,
         "Filtered" or "IdUsed" => 422,
         "Busy" or "TooManyFiles" => 429,
-        "Faulted" => 500,
+        "Faulted" or "FileDamaged" => 500,
         "NotHosted" => 501,
         "Unavailable" or "StoreUnavailable" or "Timeout" or "NotSupported" or "FilterFailed" or "Full" => 503,
         _ => 409,

@@ -1,3 +1,4 @@
+using System.Buffers;
 using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Files;
@@ -15,6 +16,11 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
 {
     public static readonly FileRefusal NoSuchFile = new(
         404, nameof(RoomRefusal.NoSuchFile), "There is no such file, or it is not for you.");
+
+    private static readonly FileRefusal s_damaged = new(
+        500, "FileDamaged", "The file is damaged on the server. Its operator has been warned, and may have a backup.");
+
+    private static readonly FileRefusal s_unreadable = new(503, "StoreUnavailable", "The file cannot be read now; ask again.", Retry: true);
 
     private readonly SilenceLimit _silence = new(GatewayLimits.UploadSilence, time);
     private readonly CancellationTokenSource _stopping = new();
@@ -83,8 +89,14 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
             var length = isHead ? 1 : range.Length;
             await using var content = await files.OpenAsync(file.Id, range.Offset, length, limit.Token).ConfigureAwait(false);
             if (content is null) return NoSuchFile;
+            var first = new byte[1]; // Until the headers are sent, a failure can have a status.
+            await content.ReadExactlyAsync(first, limit.Token).ConfigureAwait(false);
             Describe(response, file, range, tag);
-            if (!isHead) await SendAsync(content, range.Length, response, limit.Token).ConfigureAwait(false);
+            if (!isHead) await SendAsync(first, content, range.Length - 1, response, limit.Token).ConfigureAwait(false);
+        }
+        catch (DownloadException cause) when (!response.HasStarted)
+        {
+            return cause.InnerException is null ? s_damaged : s_unreadable;
         }
         catch (Exception cause) when (cause is OperationCanceledException or IOException)
         {
@@ -102,16 +114,16 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
     }
 
     /// <summary>Reads straight into the response's buffers.</summary>
-    private static async Task SendAsync(Stream content, long left, HttpResponse response, CancellationToken cancel)
+    private static async Task SendAsync(byte[] first, Stream content, long left, HttpResponse response, CancellationToken cancel)
     {
         await response.StartAsync(cancel).ConfigureAwait(false);
-        while (left > 0)
+        response.BodyWriter.Write(first);
+        while (!(await response.BodyWriter.FlushAsync(cancel).ConfigureAwait(false)).IsCompleted && left > 0)
         {
             var buffer = response.BodyWriter.GetMemory((int)Math.Min(left, ForwardStream.PieceBytes));
             var read = await content.ReadAsync(buffer, cancel).ConfigureAwait(false);
             response.BodyWriter.Advance(read);
             left -= read;
-            if ((await response.BodyWriter.FlushAsync(cancel).ConfigureAwait(false)).IsCompleted) return;
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using ActorCluster.Cli;
 using ActorCluster.Common;
@@ -62,6 +63,17 @@ public sealed class ToolTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task Output_that_cannot_be_written_is_one_line_and_a_true_exit_code()
+    {
+        using var error = new StringWriter();
+
+        Assert.Equal(1, await Tool.RunAsync(["version"], new FullDisk(), error));
+        Assert.Equal(ExitCodes.Refused, await Tool.RunAsync(["--typo"], new FullDisk(), new FullDisk()));
+
+        Assert.Contains("No space left", error.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_former_verb_behind_a_flag_is_not_taken_for_done() => Assert.True(FormerTool.IsMeant(["--json", "recover"]));
 
     internal static async Task<(int Code, string Said)> RunAsync(params string[] words)
@@ -76,5 +88,12 @@ public sealed class ToolTests(ITestOutputHelper output)
         var code = await Tool.RunAsync([.. words, "--json"], output, error);
         Assert.True(code == 0, $"{output}{error}");
         return JsonNode.Parse(output.ToString())!;
+    }
+
+    private sealed class FullDisk : TextWriter
+    {
+        public override Encoding Encoding => Encoding.UTF8;
+
+        public override void Write(char value) => throw new IOException("No space left on device");
     }
 }

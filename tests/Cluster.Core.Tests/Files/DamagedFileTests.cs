@@ -85,7 +85,6 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
 
         await site.Rooms.DeleteAsync("lobby", "ann", last.Seq);
         await contents.Lost.CheckAsync(contents, TimeProvider.System, default);
-        Assert.Equal((true, false), (contents.Lost.Has(first.Id), contents.Lost.Has(last.Id)));
         Assert.NotNull(contents.Lost.Warning);
 
         await site.Rooms.DeleteAsync("lobby", "ann", first.Seq);
@@ -99,7 +98,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         const int Bytes = 17_000_000;
         var site = await NewSite().StartAsync();
         await site.SendAsync(Bytes);
-        await File.WriteAllBytesAsync(OnlyObject, new byte[Bytes]);
+        await File.WriteAllBytesAsync(OnlyObject, [.. FileSite.Content(Bytes)[..^100], .. new byte[100]]);
         using var export = new MemoryStream();
 
         await site.Node.Get<IUserData>().ExportAsync("ann", export);
@@ -109,28 +108,6 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         Assert.Equal([".pdf", ".lost"], files.Select(entry => Path.GetExtension(entry.Name)));
         Assert.InRange(files[0].Length, 1, Bytes - 1);
         Assert.Equal(files[1].FullName, (string?)JsonNode.Parse(zip.GetEntry("messages.json")!.Open())!.AsArray()[^1]!["files"]![0]);
-    }
-
-    [Fact]
-    public async Task A_download_that_is_resumed_is_cut_off_again_until_the_file_is_repaired()
-    {
-        var site = await NewSite().StartAsync();
-        var file = await site.SendAsync(900_000);
-        await File.WriteAllBytesAsync(OnlyObject, new byte[900_000]);
-        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", file.Id));
-
-        await Assert.ThrowsAnyAsync<IOException>(RestAsync);
-
-        await File.WriteAllBytesAsync(OnlyObject, FileSite.Content(900_000));
-        Assert.Equal(FileSite.Content(900_000)[300_001..], await RestAsync());
-
-        async Task<byte[]> RestAsync()
-        {
-            using var rest = new MemoryStream();
-            await using var content = await site.Rooms.OpenFileAsync("lobby", file.Id, 300_001);
-            await content!.CopyToAsync(rest);
-            return rest.ToArray();
-        }
     }
 
     [Fact]

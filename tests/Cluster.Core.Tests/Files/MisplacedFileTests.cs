@@ -197,7 +197,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         File.Delete(OnlyObject);
 
         Assert.Null(await files.Contents.CompareAsync(listed!, default));
-        Assert.False(files.Contents.Lost.Has(id));
+        Assert.Null(files.Contents.Lost.Warning);
     }
 
     [Theory]

@@ -139,6 +139,26 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
         static StreamContent Unannounced(int bytes) => new(new Endless(bytes));
     }
 
+    [Theory]
+    [InlineData(false, 500, "FileDamaged", "operator")]
+    [InlineData(true, 503, "StoreUnavailable", "ask again")]
+    public async Task A_download_that_fails_at_its_first_byte_gets_a_status(bool storeFails, int status, string code, string says)
+    {
+        await using var node = await TestNode.StartAsync();
+        await using var ann = await RawClient.GreetAsync(node.Url, _ann);
+        await ann.AskAsync(1, $"\"cmd\":\"join\",{_room}");
+        var address = await AddressAsync(node.Url, ann, 2, $"\"cmd\":\"attach\",\"name\":\"a\",\"bytes\":{s_png.Length},{_room}");
+        var file = await JsonOf(await _http.PostAsync(address, new ByteArrayContent(s_png)));
+        await ann.AskAsync(3, $"\"cmd\":\"say\",\"text\":\"\",\"files\":[\"{file["id"]}\"],{_room}");
+        var store = new Pipe();
+        await store.Writer.CompleteAsync(storeFails ? new IOException("Input/output error") : null);
+        node.Cluster.Files.WrongContent = store.Reader.AsStream();
+
+        address = await AddressAsync(node.Url, ann, 4, $"\"cmd\":\"file\",\"file\":\"{file["id"]}\",{_room}");
+
+        Assert.Equal(storeFails, (bool?)(await RefusedAsync(address, null, status, code, says))["retry"] ?? false);
+    }
+
     [Fact]
     public async Task An_address_is_good_for_some_minutes_and_for_what_it_was_given()
     {

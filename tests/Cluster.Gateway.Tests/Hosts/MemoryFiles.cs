@@ -15,6 +15,9 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
     /// <summary>Files that are whole or under way.</summary>
     public int Count => _files.Count;
 
+    /// <summary>What the store gives in place of any file.</summary>
+    public Stream? WrongContent { get; set; }
+
     public long BytesMax => new FileStoreOptions().BytesMax;
 
     public Task<bool> BeginAsync(RoomFile file, string room, string user) => Do(() => _files.Count(f => f.Value.User == user && f.Value.Message <= 0) < WaitingMax && _files.TryAdd(file.Id, new Entry(file, room, user)));
@@ -32,8 +35,8 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
         Do<(RoomFile File, long Message)?>(() => _files.TryGetValue(id, out var found) && found.Room == room && found.Message > 0 ? (found.File, found.Message) : null);
 
     public Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel) =>
-        Do<Stream?>(
-            () => _files.TryGetValue(id, out var found) ? new MemoryStream(found.Content.ToArray(), (int)offset, (int)length) : null);
+        Do<Stream?>(() => !_files.TryGetValue(id, out var found) ? null
+            : new DownloadStream(WrongContent ?? new MemoryStream(found.Content.ToArray(), (int)offset, (int)length), length, "memory"));
 
     public Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids) =>
         Do(() => Waiting(room, user, ids));
