@@ -174,7 +174,8 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
             : call.Region?.WithoutHosts() is { } nobody ? (HostFailure.Unavailable, nobody)
             : node.State == HostState.StoreUnavailable ? (HostFailure.StoreUnavailable, "The database is unavailable.")
             : (HostFailure.Timeout, $"{NameOf(call)} did not answer.");
-        var hint = StoreErrors.AdviceOn($"{why} {node.StoreFault}");
+        // On SQLite, the call's commit may still be waiting behind this node's other writers.
+        var hint = StoreErrors.AdviceOn($"{why} {node.StoreFault} {health.ErrorSince(call.Began)}");
         call.Fail(kind, $"{why.TrimEnd('.')}. {givenUp}; the call may have taken effect.{hint}");
     }
 }

@@ -13,6 +13,7 @@ internal sealed class StoreHealth
     private long _progressAt;
     private int _isSuspect;
     private long _raisedTo;
+    private (string? Text, long At) _lastError;
 
     /// <summary>Why the last probe could not write; null if it could.</summary>
     public string? ProbeFailure { get; set; }
@@ -80,5 +81,12 @@ internal sealed class StoreHealth
     public void Saw(Exception cause)
     {
         if (StoreErrors.DamageIn(cause) is { } damage) Damage ??= StoreErrors.Describe(damage);
+        lock (_lock) _lastError = (StoreErrors.WithCauses(cause), Stopwatch.GetTimestamp());
+    }
+
+    /// <summary>The last error of any statement; null if none has failed since that timestamp.</summary>
+    public string? ErrorSince(long timestamp)
+    {
+        lock (_lock) return _lastError.At >= timestamp ? _lastError.Text : null;
     }
 }

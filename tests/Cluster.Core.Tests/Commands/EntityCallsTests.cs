@@ -7,6 +7,7 @@ using ActorCluster.Rooms;
 using ActorCluster.Tests.Storage;
 using Akka.Actor;
 using Akka.TestKit.Xunit2;
+using Microsoft.Data.Sqlite;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Commands;
@@ -132,6 +133,19 @@ public sealed class EntityCallsTests : TestKit
         var calls = new[] { await ExpectMsgAsync<RoomCall>(), await ExpectMsgAsync<RoomCall>(), await ExpectMsgAsync<RoomCall>() };
         Assert.Equal(calls[0].Id, calls[1].Id);
         Assert.NotEqual(calls[0].Id, calls[2].Id);
+    }
+
+    [Fact]
+    public async Task A_call_that_waits_behind_other_writers_names_the_lock_that_they_met()
+    {
+        _host.Start(Sys, Region(), null);
+        var reply = SayAsync();
+        await ExpectMsgAsync<RoomCall>();
+
+        _journal.Health.Saw(new SqliteException("database is locked", 5));
+
+        Assert.Contains("write lock", (await Assert.ThrowsAsync<HostException>(() => reply)).Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("write lock", (await Assert.ThrowsAsync<HostException>(() => SayAsync())).Message, StringComparison.Ordinal);
     }
 
     [Fact]
