@@ -47,7 +47,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         _prefix = options.Prefix.Trim('/') is { Length: > 0 } prefix ? $"{prefix}/" : "";
     }
 
-    public string Name => "s3";
+    public string Name => S3Options.StoreName;
 
     public async Task WriteAsync(string key, Stream content, long length, CancellationToken cancel)
     {

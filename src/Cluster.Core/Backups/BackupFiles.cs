@@ -163,15 +163,10 @@ internal sealed class BackupFiles(string folder)
         else if (problem is not null)
         {
             var spares = new SpareCopies(contents) { HashOf = Known.Of };
-            if (await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is { } former
-                && await spares.TryReadAsync(former, WriteAsync, cancel).ConfigureAwait(false))
-            {
+            if (await spares.TryReadFormerAsync(file, WriteAsync, cancel).ConfigureAwait(false))
                 tally.Note($"{problem} The backup has its copy from before a move. To repair the store, run: actorcluster files put-back");
-            }
             else
-            {
                 tally.Skip(problem);
-            }
         }
 
         if (!isCopied)

@@ -3,6 +3,8 @@ namespace ActorCluster.Files;
 /// <summary>A bucket of Amazon S3 or of a compatible server.</summary>
 public sealed class S3Options
 {
+    internal const string StoreName = "s3";
+
     /// <summary>The name of an existing bucket. If it is empty, the default, there is no store <c>s3</c>.</summary>
     public string Bucket { get; set; } = "";
 

@@ -53,6 +53,11 @@ internal sealed class SpareCopies(FileContents contents)
         return null;
     }
 
+    /// <summary>Passes that copy to a reader. False if there is none, or as <see cref="TryReadAsync"/>.</summary>
+    public async Task<bool> TryReadFormerAsync(StoredFile file, Func<Stream, Task> read, CancellationToken cancel) =>
+        await FindFormerAsync(file, cancel).ConfigureAwait(false) is { } former
+        && await TryReadAsync(former, read, cancel).ConfigureAwait(false);
+
     /// <summary>The objects without a row that have the hash of one of these files, as after <c>forget</c> or a restore.</summary>
     public async IAsyncEnumerable<SpareCopy> FindUnknownAsync(
         IEnumerable<StoredFile> files, [EnumeratorCancellation] CancellationToken cancel)

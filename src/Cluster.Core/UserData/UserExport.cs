@@ -74,12 +74,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
             : contents.CheckAsync(stored, cancel);
         if (await check.ConfigureAwait(false) is not { } problem)
             return await TryCopyAsync().ConfigureAwait(false) ? null : ExportJson.Lost;
-        if (await spares.FindFormerAsync(stored, cancel).ConfigureAwait(false) is { } former
-            && await spares.TryReadAsync(former, CopyAsync, cancel).ConfigureAwait(false))
-        {
-            return null;
-        }
-
+        if (await spares.TryReadFormerAsync(stored, CopyAsync, cancel).ConfigureAwait(false)) return null;
         return stored.IsLoss(problem) && spares.DoubtAbout(stored) is null ? ExportJson.Lost : ExportJson.Unreadable;
 
         async Task<bool> TryCopyAsync()
