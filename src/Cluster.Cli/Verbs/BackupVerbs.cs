@@ -152,8 +152,8 @@ internal static class BackupVerbs
         {
             await error.WriteLineAsync($"the backup's files went to: {target.Name}").ConfigureAwait(false);
             await error.WriteLineAsync(
-                "the original's folder or prefix is not touched, and no erasure reaches it: delete it once it is retired")
-                .ConfigureAwait(false);
+                "the original's folder or prefix is not touched, and no erasure reaches it: "
+                + "delete it once it is retired and no file is missing").ConfigureAwait(false);
         }
 
         foreach (var store in restore.Files.Unlisted)
@@ -192,7 +192,7 @@ internal static class BackupVerbs
         {
             people.Line($"{what}: {backup.Folder}, with {events:N0} events up to {at:u}");
             if (backup.Manifest.Files is { } copies)
-                people.Line($"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost");
+                people.Line($"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost before the backup");
             else if (backup.Manifest.LeavesFilesOut) people.Line("files outside the database: left out");
             if (backup.Manifest.BrokenFiles is > 0 and var broken)
                 people.Line($"files in the database that were lost or damaged: {broken:N0}");

@@ -49,9 +49,15 @@ internal static class FileRepairVerbs
         var replaceable = (given.GetValue(s_replaceChanged) ?? []).Select(id => id.Trim()).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var putBack = new FilePutBack(contents, backups, tally) { Replaceable = replaceable };
         await new LongWork(given, tally, Resume).RunAsync(putBack.RunAsync).ConfigureAwait(false);
-        return Told(
-            given, tally, new JsonObject { ["putBack"] = tally.Files, ["bytes"] = tally.Bytes, ["lost"] = tally.Skipped },
-            "put back", "files are not put back.");
+        var json = new JsonObject { ["putBack"] = tally.Files, ["bytes"] = tally.Bytes, ["lost"] = tally.Skipped };
+        return ToldOfRepair(given, tally, json, "put back", "files are not put back.");
+    }
+
+    private static int ToldOfRepair(ParseResult given, FileTally tally, JsonObject json, string done, string ofSkipped)
+    {
+        var exitCode = Told(given, tally, json, done, ofSkipped);
+        if (tally.Files > 0 && !given.GetValue(Output.Json)) Output.Of(given).Line(WarningsLag);
+        return exitCode;
     }
 
     private static async Task<List<Backup>> BackupsInAsync(ParseResult given, string folder)
@@ -83,7 +89,7 @@ internal static class FileRepairVerbs
                 + "download them, the tool has another store than the nodes. Confirm with --yes.");
         }
 
-        return Told(given, tally, new JsonObject { ["givenUp"] = tally.Files }, "given up", "");
+        return ToldOfRepair(given, tally, new JsonObject { ["givenUp"] = tally.Files }, "given up", "");
     }
 
     private static async Task<int> PruneAsync(ParseResult given, FileContents contents, CancellationToken cancel)
@@ -108,6 +114,6 @@ internal static class FileRepairVerbs
         }
 
         var json = new JsonObject { ["pruned"] = tally.Files, ["left"] = tally.Skipped };
-        return Told(given, tally, json, isConfirmed ? "pruned" : "to prune", "objects are left.");
+        return ToldOfRepair(given, tally, json, isConfirmed ? "pruned" : "to prune", "objects are left.");
     }
 }

@@ -12,6 +12,8 @@ internal static class FileVerbSupport
 {
     public const string Resume = "Run it again: it goes on where it stopped.";
 
+    public const string WarningsLag = "The nodes' warnings about this may take a minute to end, or longer for large files.";
+
     public static readonly Option<bool> Yes = new("--yes") { Description = "Confirms it." };
 
     /// <param name="verb">Gets the option of the database.</param>

@@ -53,6 +53,7 @@ internal static class FilesVerb
         if (!given.GetValue(Yes))
             throw new RefusalException("this cluster would delete files that the other one may still need. Confirm with --yes.");
         await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
+        await NoteAsync(given, $"adopted: this cluster deletes the objects of its files from now on. {WarningsLag}").ConfigureAwait(false);
         foreach (var fault in await contents.Stores.InheritAsync().ConfigureAwait(false))
             await NoteAsync(given, fault).ConfigureAwait(false);
         return await ShowAsync(given, contents, cancel).ConfigureAwait(false);

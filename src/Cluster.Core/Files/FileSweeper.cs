@@ -24,8 +24,8 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     }
 
     /// <summary>
-    /// Deletes all that is due. A store or an object that fails does not hold up the others. The former copy of a moved file stays
-    /// until the new one has been compared with its hash, since it may be the last sound one.
+    /// Deletes all that is due. A store or an object that fails does not hold up the others. A file's former or pending copy stays
+    /// until the present one has been compared with its hash, since it may be the last sound one.
     /// </summary>
     /// <param name="withFormerCopies">False leaves those alone, since comparing may take hours.</param>
     /// <param name="stop">Ends it.</param>
@@ -54,7 +54,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         var isDue = $"""
             ({IsOfNoFile}
                 OR ({mayBeFormer} AND o.state = {ObjectState.Replaced} AND {tables.IsOlder("o.at", s_formerKeptFor)})
-                OR (o.state = {ObjectState.Pending} AND {tables.IsOlder("o.at", s_abandonedAfter)}))
+                OR ({mayBeFormer} AND o.state = {ObjectState.Pending} AND {tables.IsOlder("o.at", s_abandonedAfter)}))
             """;
         await DeleteObjectsAsync(isDue, [], failures, stop).ConfigureAwait(false);
     }
@@ -99,7 +99,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         await foreach (var found in OwnObjectsAsync(where, values).ConfigureAwait(false))
         {
             if (failures.Has(found.Store)) continue;
-            if (found.FormerOf is { } file && !await NeedsNoFormerCopyAsync(file, failures, stop).ConfigureAwait(false)) continue;
+            if (found.FormerOf is { } file && !await IsSpareAsync(found.Id, file, failures, stop).ConfigureAwait(false)) continue;
             try
             {
                 await stores.Named(found.Store).DeleteAsync(found.Id, stop).ConfigureAwait(false);
@@ -113,6 +113,12 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
 
         failures.ThrowIfAny();
     }
+
+    /// <summary>Since the object was listed, <see cref="ForgetStoreAsync"/> may have made it the very copy that is found sound.</summary>
+    private async Task<bool> IsSpareAsync(string id, string file, SweepFailures failures, CancellationToken stop) =>
+        await NeedsNoFormerCopyAsync(file, failures, stop).ConfigureAwait(false)
+        && await tables.ReadAsync($"SELECT 1 FROM {tables.Objects} o WHERE o.id = @id AND {tables.IsNeeded}", _ => true, ("id", id))
+            .ConfigureAwait(false) is [];
 
     /// <summary>True if the file is deleted, or its present copy is sound. One that is not becomes a warning.</summary>
     private async Task<bool> NeedsNoFormerCopyAsync(string id, SweepFailures failures, CancellationToken stop)
@@ -138,7 +144,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         var objects = tables.EachAsync(
             $"""
             SELECT o.id, o.store, o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", s_abandonedAfter)},
-                CASE WHEN o.state = {ObjectState.Replaced} THEN o.file END
+                CASE WHEN o.state <> {ObjectState.Current} THEN o.file END
             FROM {tables.Objects} o
             WHERE o.id > @after AND {where} AND {isOwn}
             """,

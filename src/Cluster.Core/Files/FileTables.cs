@@ -149,7 +149,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
 /// <summary>The stored values of <c>ac_file_object.state</c>, as SQL.</summary>
 internal static class ObjectState
 {
-    /// <summary>Being written, or left by a crash.</summary>
+    /// <summary>Being written, or left by a crash. After a restore of the database, it may be whole.</summary>
     public const string Pending = "'pending'";
 
     /// <summary>The file's content.</summary>

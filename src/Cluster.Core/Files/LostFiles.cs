@@ -17,9 +17,10 @@ internal sealed class LostFiles
     private DateTimeOffset _restsUntil;
 
     public string? Warning => _files.ToArray().OrderBy(found => found.Value.Number).FirstOrDefault() is { Value: { } first, Key: var file }
-        ? $"The file store '{first.Store}' has lost the content of a file, or damaged it. " + (FileStores.IsOfApplication(first.Store)
-            ? $"To repair it, copy files/{file} of a backup to the key {first.Key}. Or delete its message."
-            : $"actorcluster check --contents lists such files. {FileInventory.PutBackAdvice}")
+        ? (first.Store == DatabaseFileStore.Called ? "The cluster" : $"The file store '{first.Store}'")
+            + " has lost the content of a file, or damaged it. " + (FileStores.IsOfApplication(first.Store)
+                ? $"To repair it, copy files/{file} of a backup to the key {first.Key}. Or delete its message."
+                : $"actorcluster check --contents lists such files. {FileInventory.PutBackAdvice}")
         : null;
 
     public void Add(StoredFile file, string key)

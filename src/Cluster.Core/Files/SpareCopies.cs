@@ -7,7 +7,7 @@ namespace ActorCluster.Files;
 internal sealed record SpareCopy(StoredFile File, string Store, string Key);
 
 /// <summary>
-/// Finds other copies of lost or damaged files in the stores: those from before a move, and unknown objects. For one caller at a time.
+/// Finds other copies of lost or damaged files in the stores: those that a move has left, and unknown objects. For one caller at a time.
 /// </summary>
 /// <remarks>A copy that cannot be read is skipped, and becomes a doubt. A failure of the database is thrown.</remarks>
 internal sealed class SpareCopies(FileContents contents)
@@ -137,15 +137,21 @@ internal sealed class SpareCopies(FileContents contents)
         return true;
     }
 
-    /// <summary>Where a file was before it was moved or put back, the newest first. The copies may be gone.</summary>
+    /// <summary>
+    /// Where a file was before it was moved or put back, the newest first. Then its pending objects, which may have been finished
+    /// after the moment to which the database was restored. The copies may be gone.
+    /// </summary>
     private async Task<List<SpareCopy>> FormerAsync(StoredFile file)
     {
-        var tables = contents.Tables;
-        var copies = await tables.ReadAsync(
-            $"SELECT store, id FROM {tables.Objects} WHERE file = @file AND state = {ObjectState.Replaced} ORDER BY at DESC",
-            row => new SpareCopy(file, row.GetString(0), row.GetString(1)), ("file", file.Id)).ConfigureAwait(false);
-        if (file.Store != DatabaseFileStore.Called) copies.Add(new(file, DatabaseFileStore.Called, file.Id));
-        return copies;
+        var objects = await contents.Tables.ReadAsync(
+            $"""
+            SELECT store, id, state = {ObjectState.Pending} FROM {contents.Tables.Objects}
+            WHERE file = @file AND state <> {ObjectState.Current} AND store <> '{DatabaseFileStore.Called}' ORDER BY at DESC
+            """,
+            row => (Copy: new SpareCopy(file, row.GetString(0), row.GetString(1)), IsPending: row.GetBoolean(2)), ("file", file.Id))
+            .ConfigureAwait(false);
+        if (file.Store != DatabaseFileStore.Called) objects.Add((new(file, DatabaseFileStore.Called, file.Id), IsPending: false));
+        return [.. objects.OrderBy(found => found.IsPending).Select(found => found.Copy)];
     }
 
     /// <summary>Of its first bytes, up to that length. Null for an object that is gone or cannot be read.</summary>

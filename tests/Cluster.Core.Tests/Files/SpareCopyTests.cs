@@ -172,6 +172,104 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.ExpectAsync(file.Id, 5);
     }
 
+    [Fact]
+    public async Task A_snapshot_from_any_moment_of_a_repair_finds_the_copy_that_was_finished_later()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        await site.BackUpAsync();
+        File.Delete(OnlyObject);
+        List<FileSite> snapshots = [];
+        await Task.Run(() =>
+        {
+            FaultPoints.Inject(TakeSnapshot);
+            return site.RunAsync("files", "put-back", site.Backups);
+        });
+
+        Assert.True(snapshots.Count >= 2, $"{snapshots.Count} commits");
+        foreach (var snapshot in snapshots)
+            await snapshot.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "sound");
+
+        Exception? TakeSnapshot(FaultPoint point)
+        {
+            if (point.Action != FaultPoints.Sql || !point.Subject.StartsWith("after", StringComparison.Ordinal)) return null;
+            snapshots.Add(NewSite());
+            site.AskAsync($"VACUUM INTO '{snapshots[^1].Database}'").GetAwaiter().GetResult();
+            return null;
+        }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_copy_that_the_database_takes_for_unfinished_stays_until_the_file_is_sound(bool hasHash)
+    {
+        var (site, id) = await MovedToFolderAsync();
+        await site.AskAsync("UPDATE ac_file_object SET state = 'pending'; DELETE FROM ac_file_part");
+        if (!hasHash) await site.AskAsync("DELETE FROM ac_file_hash");
+
+        await site.TidyLaterAsync();
+
+        await site.ExpectAsync(id, 5);
+        await site.WarnsAsync("put-back");
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files", "warnings");
+        await site.TidyLaterAsync();
+        Assert.Equal((0, 1), (Objects.Length, await site.CountAsync("ac_file_part")));
+    }
+
+    [Fact]
+    public async Task A_copy_that_is_really_unfinished_is_not_put_back_and_goes_with_its_file()
+    {
+        var (site, id) = await MovedToFolderAsync();
+        await site.AskAsync("UPDATE ac_file_object SET state = 'pending'; DELETE FROM ac_file_part; DELETE FROM ac_file_hash");
+        await File.WriteAllBytesAsync(OnlyObject, FileSite.Content(5)[..4]);
+
+        await site.ExpectToolAsync(["files", "put-back"], 1, "put back: 0 files");
+        await site.RunAsync("files", "give-up", id, "--yes");
+
+        await site.TidyLaterAsync();
+        Assert.Empty(Objects);
+    }
+
+    [Theory]
+    [InlineData(5)]
+    [InlineData(4)]
+    public async Task A_move_back_does_not_replace_the_sound_copy_in_the_database_by_a_bad_one(int bytesLeft)
+    {
+        var (site, id) = await MovedToFolderAsync();
+        await File.WriteAllBytesAsync(OnlyObject, new byte[bytesLeft]);
+
+        await site.ExpectToolAsync(["files", "move", "--to", "database"], 1, id);
+
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await site.ExpectAsync(id, 5);
+    }
+
+    [Fact]
+    public async Task The_clean_up_leaves_a_former_copy_that_has_become_the_content_since_it_was_listed()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        await site.RunAsync("files", "move", "--to", "database");
+
+        await Task.Run(() =>
+        {
+            FaultPoints.Inject(Revive);
+            return site.TidyLaterAsync();
+        });
+
+        Assert.Equal((1, 0), (Objects.Length, await site.CountAsync("ac_file_part")));
+        await site.ExpectAsync(file.Id, 5);
+
+        // As forget does.
+        Exception? Revive(FaultPoint point)
+        {
+            if (point.Subject.Contains("f.id = @id", StringComparison.Ordinal))
+                site.AskAsync("UPDATE ac_file_object SET state = 'current'; DELETE FROM ac_file_part").GetAwaiter().GetResult();
+            return null;
+        }
+    }
+
     private async Task<(FileSite Site, string Id)> MovedToFolderAsync(int bytes = 5)
     {
         var site = await NewSite("database").StartAsync();
