@@ -72,6 +72,7 @@ internal static class FileRepairVerbs
     private static async Task<int> GiveUpAsync(ParseResult given, FileContents contents, CancellationToken cancel)
     {
         var ids = given.GetRequiredValue(s_ids).Select(id => id.Trim().ToLowerInvariant()).Distinct().ToList();
+        if (ids.Count > 1 && ids.Contains(FilePutBack.All)) throw new RefusalException($"give ids or {FilePutBack.All}, not both.");
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = new FileTally();
         var giveUp = new FileGiveUp(contents, tally);

@@ -53,10 +53,10 @@ internal static class FilesVerb
         if (!given.GetValue(Yes))
             throw new RefusalException("this cluster would delete files that the other one may still need. Confirm with --yes.");
         await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
+        var (faults, hasFailed) = await contents.Stores.InheritAsync().ConfigureAwait(false);
         await NoteAsync(given, $"adopted: this cluster deletes the objects of its files from now on. {WarningsLag}").ConfigureAwait(false);
-        foreach (var fault in await contents.Stores.InheritAsync().ConfigureAwait(false))
-            await NoteAsync(given, fault).ConfigureAwait(false);
-        return await ShowAsync(given, contents, cancel).ConfigureAwait(false);
+        foreach (var fault in faults) await NoteAsync(given, fault).ConfigureAwait(false);
+        return Math.Max(await ShowAsync(given, contents, cancel).ConfigureAwait(false), hasFailed ? 1 : 0);
     }
 
     private static async Task<int> ForgetAsync(ParseResult given, FileContents contents, CancellationToken cancel)
@@ -118,16 +118,16 @@ internal static class FilesVerb
         var tally = LongWork.TallyThatNamesAll(given);
         await new LongWork(given, tally, Resume).RunAsync(new FileMove(contents, target, tally).RunAsync).ConfigureAwait(false);
         var elsewhere = await new FileInventory(contents).NotInAsync(target).ConfigureAwait(false);
-        if (await elsewhere.LongCountAsync(cancel).ConfigureAwait(false) - tally.Skipped - tally.Unreached is > 0 and var later)
+        var json = new JsonObject { ["moved"] = tally.Files, ["bytes"] = tally.Bytes, ["unread"] = tally.Skipped };
+        var later = await elsewhere.LongCountAsync(cancel).ConfigureAwait(false) - tally.Skipped - tally.Unreached;
+        if (later > 0)
         {
-            await NoteAsync(
-                given, $"{later:N0} files have come to another store meanwhile. Set Store={target.Name} on all nodes, and run it again.")
-                .ConfigureAwait(false);
+            json["later"] = later;
+            tally.Note($"{later:N0} files have come to another store meanwhile. Set Store={target.Name} on all nodes, and run it again.");
         }
 
-        return Told(
-            given, tally, new JsonObject { ["moved"] = tally.Files, ["bytes"] = tally.Bytes, ["unread"] = tally.Skipped },
-            $"moved to {target.Name}", $"files could not be read, and stay where they are. Run it again. {FileInventory.PutBackAdvice}");
+        var ofSkipped = $"files could not be read, and stay where they are. Run it again. {FileInventory.PutBackAdvice}";
+        return Math.Max(Told(given, tally, json, $"moved to {target.Name}", ofSkipped), later > 0 ? 1 : 0);
     }
 
     private static Task<string?> NodeWithoutAsync(FileContents contents, string capability) =>

@@ -119,12 +119,18 @@ internal sealed class BackupFiles(string folder)
         }
     }
 
-    /// <summary>False also for a file that is missing.</summary>
+    /// <summary>False also for a file that is missing, but not for one that cannot be examined.</summary>
     public static async Task<bool> HasHashAsync(string file, string hash, CancellationToken cancel)
     {
-        if (!File.Exists(file)) return false;
-        await using var content = File.OpenRead(file);
-        return await HashOfAsync(content, cancel).ConfigureAwait(false) == hash;
+        try
+        {
+            await using var content = File.OpenRead(file);
+            return await HashOfAsync(content, cancel).ConfigureAwait(false) == hash;
+        }
+        catch (Exception cause) when (cause is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return false;
+        }
     }
 
     public static async Task<string> HashOfAsync(Stream content, CancellationToken cancel) =>

@@ -18,12 +18,15 @@ internal sealed class DatabaseFileCopies(Backup backup)
     public async Task<List<StoredFile>> AmongAsync(IEnumerable<StoredFile> files, FileHashes known, CancellationToken cancel)
     {
         if (backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) == 0) return [];
-        var listed = DatabaseFileList.Of(backup)?.ToDictionary();
-        List<StoredFile> inside =
-            [.. files.Where(file => listed is null || (listed.TryGetValue(file.Id, out var hash) && known.Accepts(file, hash)))];
-        if (inside.Count == 0 || !await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false))
+        var listed = DatabaseFileList.LinesOf(backup)?.ToDictionary();
+        var byDoubt = files.Where(file => HashOf(file) is { } hash && (hash == DatabaseFileList.Unchecked || known.Accepts(file, hash)))
+            .ToLookup(file => HashOf(file) == DatabaseFileList.Unchecked);
+        if (byDoubt.Count == 0 || !await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false))
             return [];
-        return listed is null ? await SearchAsync(inside, known, cancel).ConfigureAwait(false) : inside;
+        var found = byDoubt.Contains(true) ? await SearchAsync([.. byDoubt[true]], known, cancel).ConfigureAwait(false) : [];
+        return [.. byDoubt[false], .. found];
+
+        string? HashOf(StoredFile file) => listed is null ? DatabaseFileList.Unchecked : listed.GetValueOrDefault(file.Id);
     }
 
     /// <summary>Each of these files of which it has all pieces. The stream is at that file's start, and valid until the next one.</summary>
@@ -45,7 +48,7 @@ internal sealed class DatabaseFileCopies(Backup backup)
         }
     }
 
-    /// <summary>For a backup of 0.3.0, which has no list. It stages only the files whose hash is known.</summary>
+    /// <summary>For unchecked files, as are all in a backup of 0.3.0. It stages only those whose hash is known.</summary>
     private async Task<List<StoredFile>> SearchAsync(List<StoredFile> files, FileHashes known, CancellationToken cancel)
     {
         var bytes = files.ToDictionary(file => file.Id, _ => 0L);

@@ -3,19 +3,26 @@ using ActorCluster.Files;
 
 namespace ActorCluster.Backups;
 
-/// <summary>The sound files inside a backup's database: a line for each, with its SHA-256 and its id.</summary>
+/// <summary>
+/// The sound files inside a backup's database: a line for each, with its SHA-256 and its id. A file that may or may not be sound
+/// there, as one that came while the backup ran, has <see cref="Unchecked"/> in place of a hash.
+/// </summary>
 internal static class DatabaseFileList
 {
     public const string Name = "in-database.txt";
+    public const string Unchecked = "?";
 
     /// <summary>Null for a backup of 0.3.0 or older, and if the list has changed.</summary>
-    public static IEnumerable<(string Id, string Sha256)>? Of(Backup backup)
+    public static IEnumerable<(string Id, string Sha256)>? LinesOf(Backup backup)
     {
         var path = Path.Combine(backup.Folder, Name);
         return File.Exists(path) && Manifest.HashOf(path) == backup.Manifest.DatabaseFilesSha256
             ? File.ReadLines(path).Select(line => line.Split("  ")).Select(fields => (fields[1], fields[0]))
             : null;
     }
+
+    /// <summary>The lines of the sound files.</summary>
+    public static IEnumerable<(string Id, string Sha256)>? Of(Backup backup) => LinesOf(backup)?.Where(line => line.Sha256 != Unchecked);
 
     /// <summary>What is wrong with the list itself; null if nothing is.</summary>
     public static async Task<string?> DamageOfAsync(Backup backup, CancellationToken cancel) =>
@@ -54,8 +61,8 @@ internal static class DatabaseFileList
         string folder, FileContents contents, Dictionary<string, string> found, CancellationToken cancel)
     {
         var path = Path.Combine(folder, Name);
-        var lines = await new FileInventory(contents).InsideDatabaseAsync().Where(file => found.ContainsKey(file.Id))
-            .Select(file => $"{found[file.Id]}  {file.Id}").ToListAsync(cancel).ConfigureAwait(false);
+        var lines = await new FileInventory(contents).InsideDatabaseAsync().Where(file => file.HasHash || found.ContainsKey(file.Id))
+            .Select(file => $"{found.GetValueOrDefault(file.Id, Unchecked)}  {file.Id}").ToListAsync(cancel).ConfigureAwait(false);
         FaultPoints.Pass("create", path);
         await File.WriteAllLinesAsync(path, lines, cancel).ConfigureAwait(false);
         return Manifest.HashOf(path);

@@ -37,6 +37,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     public async Task RunAsync(CancellationToken cancel)
     {
         await FindLostAsync(cancel).ConfigureAwait(false);
+        await SkipIrreplaceableAsync().ConfigureAwait(false);
         tally.Begin("putting files back", _lost.Count);
 
         // The plain copies come first: they have a hash of their own, and need no program of PostgreSQL.
@@ -74,6 +75,17 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
 
         async Task CompareWithBackupAsync(Stream content) =>
             isChanged = !_known.Accepts(file, await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false));
+    }
+
+    private async Task SkipIrreplaceableAsync()
+    {
+        foreach (var id in Replaceable.Select(id => id.ToLowerInvariant()).Where(id => id != All && !_lost.ContainsKey(id)))
+        {
+            if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file)
+                tally.Skip($"There is no file '{id}'.");
+            else if (_known.Of(file) is null)
+                tally.Skip($"No backup that was named has the file {id}. Name the folder with all backups.");
+        }
     }
 
     private async Task FromFolderAsync(Backup backup, CancellationToken cancel)

@@ -62,7 +62,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         {
             await ExpectOriginalStoresAsync().ConfigureAwait(false);
             await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
-            NotInherited = await contents.Stores.InheritAsync().ConfigureAwait(false);
+            (NotInherited, _) = await contents.Stores.InheritAsync().ConfigureAwait(false);
             await new FilePutBack(contents, [backup], tally) { IsRestore = true }.RunAsync(cancel).ConfigureAwait(false);
         }
         else if (Target is { } target)

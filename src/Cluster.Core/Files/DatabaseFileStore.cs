@@ -38,11 +38,12 @@ internal sealed class DatabaseFileStore(FileTables tables) : IFileStore
             : null;
     }
 
-    /// <summary>Whether it has some of a file's pieces, and not all.</summary>
+    /// <summary>Whether it has some of a file's bytes, and not all.</summary>
     public async Task<bool> HasGapAsync(string key, long length) => length > ForwardStream.PieceBytes
-        && (await tables.ReadAsync($"SELECT count(*) FROM {tables.Pieces} WHERE file = @id", row => row.GetInt64(0), ("id", key))
-            .ConfigureAwait(false))[0] is > 0 and var pieces
-        && pieces * ForwardStream.PieceBytes < length;
+        && (await tables.ReadAsync(
+            $"SELECT coalesce(sum(length(data)), 0) FROM {tables.Pieces} WHERE file = @id", row => row.GetInt64(0), ("id", key))
+            .ConfigureAwait(false))[0] is > 0 and var bytes
+        && bytes < length;
 
     /// <summary>Each statement checks again that the pieces are not the file's content, and that no move is writing them.</summary>
     public async Task DeleteAsync(string key, CancellationToken cancel)

@@ -155,7 +155,7 @@ internal sealed class FileContents : IDisposable
         return await IsWantedAsync(file.Id).ConfigureAwait(false) ? problem : null;
     }
 
-    /// <summary>Reads a file's last byte. In the database, it also counts its pieces.</summary>
+    /// <summary>Reads a file's last byte. In the database, it also adds up its pieces.</summary>
     /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
     public Task<string?> CheckAsync(StoredFile file, CancellationToken cancel) => TryReadAsync(
         file, file.Bytes - 1,
@@ -169,9 +169,12 @@ internal sealed class FileContents : IDisposable
 
     /// <summary>Reads a whole file, and so compares it with its hash. Of a file without one, it reads the last byte.</summary>
     /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
-    public Task<string?> CompareAsync(StoredFile file, CancellationToken cancel) => file.HasHash
-        ? TryReadAsync(file, 0, content => content.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel), cancel)
-        : CheckAsync(file, cancel);
+    public Task<string?> CompareAsync(StoredFile file, CancellationToken cancel) =>
+        file.HasHash ? ReadWholeAsync(file, cancel) : CheckAsync(file, cancel);
+
+    /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
+    public Task<string?> ReadWholeAsync(StoredFile file, CancellationToken cancel) =>
+        TryReadAsync(file, 0, content => content.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel), cancel);
 
     /// <summary>Whether the file has not been deleted.</summary>
     public async Task<bool> ExistsAsync(string file, string condition = "TRUE") =>

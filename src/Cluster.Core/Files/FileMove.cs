@@ -27,7 +27,7 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FileTal
     {
         // The database has room for one copy of a file, and the one that this overwrites may be the last sound one.
         var problem = target is DatabaseFileStore && await new SpareCopies(contents).HasFormerAsync(file, cancel).ConfigureAwait(false)
-            ? await contents.CompareAsync(file, cancel).ConfigureAwait(false)
+            ? await contents.ReadWholeAsync(file, cancel).ConfigureAwait(false)
             : null;
         problem ??= await contents.TryReadAsync(file, 0, CopyAsync, cancel).ConfigureAwait(false);
         if (problem is not null) tally.Skip(problem);

@@ -69,9 +69,10 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     public bool IsOutOfReach(string name) => !owners.IsNode && IsOfApplication(name);
 
     /// <summary>After an adoption, retires the former database in each store. Returns why not, for some.</summary>
-    public async Task<List<string>> InheritAsync()
+    public async Task<(List<string> Faults, bool HasGivenStoreFailed)> InheritAsync()
     {
         List<string> faults = [];
+        var hasFailed = false;
         var marked = await tables.ReadAsync($"SELECT store FROM {tables.Markers}", row => row.GetString(0)).ConfigureAwait(false);
         foreach (var name in marked.Where(PlainName.Is).Union(_others.Keys))
         {
@@ -87,12 +88,13 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
             }
             catch (HostException cause) when (cause.FileStore is not null)
             {
+                hasFailed |= _others.ContainsKey(name);
                 faults.Add($"The former database can still delete in the store '{name}'. If that is in use, run files adopt with it. "
                     + cause.Message);
             }
         }
 
-        return faults;
+        return (faults, hasFailed);
     }
 
     public static string ForgetAdvice(string name) => $"If it is gone for good, run: actorcluster files forget {name}";

@@ -78,8 +78,11 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
             "the node warns",
             () => site.Node.Status.Findings,
             found => found.Any(finding => finding.Text.Contains("files forget folder", StringComparison.Ordinal)));
+        await TestCluster.UntilAsync(
+            "the erasure has withdrawn the file",
+            () => site.RunAsync("files", "--json"),
+            said => said.Contains("\"leftovers\":1", StringComparison.Ordinal));
         Assert.False(erasure.IsCompleted);
-        Assert.Contains("\"leftovers\":1", await site.RunAsync("files", "--json"), StringComparison.Ordinal);
 
         await site.RunAsync("files", "forget", "Folder", "--yes");
         Assert.True((await erasure.WaitAsync(TestCluster.Patience)).IsDone);

@@ -1,0 +1,107 @@
+using ActorCluster.Common;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Files;
+
+/// <summary>Commands that are overtaken by an upload, or can do only a part of what they were told.</summary>
+public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(output)
+{
+    [Fact]
+    public async Task A_file_that_came_just_before_the_snapshot_keeps_that_backup_and_is_put_back_from_it()
+    {
+        var site = await NewSite("database").StartAsync();
+        await site.SendAsync(5);
+        var (late, _) = await OvertakeAsync(site, "SELECT data FROM", "backup", site.Backups);
+        var first = Directory.GetDirectories(site.Backups).Single();
+        await site.AskAsync($"UPDATE ac_file_part SET data = zeroblob(6) WHERE file = '{late}'");
+
+        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {first}");
+
+        await site.RunAsync("files", "put-back", site.Backups);
+        await site.ExpectAsync(late, 6);
+    }
+
+    [Fact]
+    public async Task A_move_exits_with_1_if_files_have_come_to_the_old_store_meanwhile()
+    {
+        var site = await NewSite("database").StartAsync();
+        await site.MarkedAsync();
+        await site.SendAsync(5);
+
+        var (_, (code, said)) = await OvertakeAsync(site, "SELECT data FROM", "files", "move", "--to", "folder", "--json");
+
+        Assert.Equal(1, code);
+        Assert.Contains("\"later\":1", said, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_adoption_exits_with_1_if_a_store_that_it_was_given_fails()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        Directory.Move(Share, $"{Share} away");
+
+        await site.ExpectToolAsync(["files", "adopt", "--yes"], 1, "can still delete");
+    }
+
+    [Fact]
+    public async Task An_id_that_cannot_be_acted_on_is_not_ignored()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        await site.AskAsync("DELETE FROM ac_file_hash");
+
+        await site.ExpectToolAsync(["files", "put-back", "--replace-changed", file.Id], 1, file.Id, "all backups");
+        await site.ExpectToolAsync(["files", "put-back", "--replace-changed", "typo"], 1, "typo");
+        await site.ExpectToolAsync(["files", "give-up", "all", file.Id, "--yes"], ExitCodes.Refused, "not both");
+    }
+
+    [Fact]
+    public async Task Without_a_hash_the_former_copy_stays_while_a_piece_in_the_middle_is_short()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(600_000);
+        await site.RunAsync("files", "move", "--to", "database");
+        await site.AskAsync("DELETE FROM ac_file_hash; UPDATE ac_file_part SET data = zeroblob(9) WHERE part = 1");
+
+        await site.TidyLaterAsync();
+
+        Assert.Single(Objects);
+    }
+
+    [Fact]
+    public async Task No_backup_is_pruned_while_its_copy_of_a_lost_file_cannot_be_examined()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        var whole = await site.BackUpAsync();
+        File.Delete(OnlyObject);
+        var copy = Path.Combine(whole, "files", file.Id);
+        File.Delete(copy);
+        Directory.CreateDirectory(copy); // As with a share that times out, it is no file, and is not missing either.
+
+        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1);
+
+        Assert.True(Directory.Exists(whole));
+    }
+
+    /// <summary>Runs the tool, and sends a file of 6 bytes when that first runs such a statement.</summary>
+    private static async Task<(string Id, (int Code, string Said) Tool)> OvertakeAsync(FileSite site, string sql, params string[] words)
+    {
+        string? id = null;
+        var tool = await Task.Run(() =>
+        {
+            FaultPoints.Inject(SendOnce);
+            return site.ToolAsync(words);
+        });
+        return (id!, tool);
+
+        Exception? SendOnce(FaultPoint point)
+        {
+            if (id is not null || !point.Subject.StartsWith(sql, StringComparison.Ordinal)) return null;
+            id = "";
+            id = site.SendAsync(6).GetAwaiter().GetResult().Id;
+            return null;
+        }
+    }
+}
