@@ -14,6 +14,7 @@ namespace ActorCluster.Files;
 internal sealed class S3FileStore : IListedFileStore, IDisposable
 {
     private const int PartBytes = 8 << 20;
+    private const string Impostor = "It has answered with success, but not as S3 does. A proxy or a firewall may be in the way.";
 
     private readonly AmazonS3Client _client;
     private readonly string _bucket;
@@ -68,9 +69,14 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         {
             var request = new GetObjectRequest { BucketName = _bucket, Key = _prefix + key, ByteRange = new(offset, offset + length - 1) };
             var response = await _client.GetObjectAsync(request, cancel).ConfigureAwait(false);
-            if (offset == 0 || response.HttpStatusCode == HttpStatusCode.PartialContent) return response.ResponseStream;
+            var isPart = response.HttpStatusCode == HttpStatusCode.PartialContent;
+
+            // A web server's static page has an ETag and ranges too. A user's file may be HTML, but a marker is not.
+            var isPage = (!isPart && string.IsNullOrEmpty(response.ETag))
+                || (!GuardedFileStore.IsOfFile(key) && response.Headers.ContentType?.Split(';')[0] == "text/html");
+            if (!isPage && (isPart || offset == 0)) return response.ResponseStream;
             response.Dispose();
-            throw new IOException("The server ignores the header Range.");
+            throw new IOException(isPage ? Impostor : "The server ignores the header Range.");
         }
         catch (AmazonS3Exception missing) when (missing.ErrorCode is "NoSuchKey" or "InvalidRange")
         {
@@ -84,6 +90,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         var begun = await _client.ListMultipartUploadsAsync(
             new ListMultipartUploadsRequest { BucketName = _bucket, Prefix = _prefix + key }, cancel)
             .ConfigureAwait(false);
+        if (begun.IsTruncated is null) FromS3(begun.BucketName);
         foreach (var upload in begun.MultipartUploads?.Where(upload => upload.Key == _prefix + key) ?? [])
         {
             try
@@ -96,7 +103,10 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             }
         }
 
-        await _client.DeleteObjectAsync(_bucket, _prefix + key, cancel).ConfigureAwait(false);
+        var answer = await _client.DeleteObjectAsync(_bucket, _prefix + key, cancel).ConfigureAwait(false);
+        if (answer.HttpStatusCode == HttpStatusCode.NoContent) return;
+        await using var left = await OpenAsync(key, 0, 1, cancel).ConfigureAwait(false);
+        if (left is not null) throw new IOException(Impostor);
     }
 
     public async IAsyncEnumerable<string> KeysAsync([EnumeratorCancellation] CancellationToken cancel)
@@ -106,8 +116,9 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         do
         {
             var page = await _client.ListObjectsV2Async(request, cancel).ConfigureAwait(false);
+            if (page.IsTruncated is null) FromS3(page.Name);
             foreach (var found in page.S3Objects ?? []) yield return found.Key[_prefix.Length..];
-            request.ContinuationToken = page.IsTruncated == true ? page.NextContinuationToken : null;
+            request.ContinuationToken = page.IsTruncated == true ? FromS3(page.NextContinuationToken) : null;
         }
         while (request.ContinuationToken is not null);
     }
@@ -125,6 +136,9 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
 
     public void Dispose() => _client.Dispose();
 
+    /// <summary>Returns a field that S3's answer always has. The SDK takes any page with the status 200 for such an answer.</summary>
+    private static string FromS3(string? field) => string.IsNullOrEmpty(field) ? throw new IOException(Impostor) : field;
+
     private static async Task<Part> ReadPartAsync(Stream content, long left, CancellationToken cancel)
     {
         var length = (int)Math.Min(left, PartBytes);
@@ -137,14 +151,14 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
     {
         var whole = await ReadPartAsync(content, length, cancel).ConfigureAwait(false);
         var request = new PutObjectRequest { BucketName = _bucket, Key = key, InputStream = whole.Open(), UseChunkEncoding = false };
-        await _client.PutObjectAsync(request, cancel).ConfigureAwait(false);
+        FromS3((await _client.PutObjectAsync(request, cancel).ConfigureAwait(false)).ETag);
         whole.Return();
     }
 
     /// <summary>Reads the next part while one is being sent, so it holds two.</summary>
     private async Task WriteInPartsAsync(string key, Stream content, long length, CancellationToken cancel)
     {
-        var id = (await _client.InitiateMultipartUploadAsync(_bucket, key, cancel).ConfigureAwait(false)).UploadId;
+        var id = FromS3((await _client.InitiateMultipartUploadAsync(_bucket, key, cancel).ConfigureAwait(false)).UploadId);
         List<PartETag> sent = [];
         var sending = Task.CompletedTask;
         try
@@ -164,7 +178,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         }
 
         var complete = new CompleteMultipartUploadRequest { BucketName = _bucket, Key = key, UploadId = id, PartETags = sent };
-        await _client.CompleteMultipartUploadAsync(complete, cancel).ConfigureAwait(false);
+        FromS3((await _client.CompleteMultipartUploadAsync(complete, cancel).ConfigureAwait(false)).ETag);
 
         async Task SendAsync(Part part)
         {
@@ -177,7 +191,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
                 InputStream = part.Open(),
                 UseChunkEncoding = false,
             };
-            sent.Add(new PartETag(sent.Count + 1, (await _client.UploadPartAsync(request, cancel).ConfigureAwait(false)).ETag));
+            sent.Add(new PartETag(sent.Count + 1, FromS3((await _client.UploadPartAsync(request, cancel).ConfigureAwait(false)).ETag)));
             part.Return();
         }
     }

@@ -49,7 +49,8 @@ internal static class BackupVerbs
         Backup? made = null;
         List<SparedBackup> spared = [];
         List<string> retired = [];
-        await new LongWork(given, tally, "No older backup has lost a file. Run it again.") { HasBegun = () => tally.HasBegun }
+        const string NextStep = "The backups that are to be kept are whole. Run it again; that also deletes what is left of the others.";
+        await new LongWork(given, tally, NextStep) { HasBegun = () => tally.HasBegun }
             .RunAsync(async cancel =>
             {
                 made = await new NewBackup(store, shelf) { Files = files, Tally = tally }.MakeAsync(DateTimeOffset.UtcNow, cancel)

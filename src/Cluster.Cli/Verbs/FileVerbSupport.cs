@@ -34,6 +34,8 @@ internal static class FileVerbSupport
             {
                 if (await contents.Owners.IsSecretUnknownAsync().ConfigureAwait(false))
                     throw new RefusalException("no node of this database has used the secret in Cluster__Secret. Correct or unset it.");
+                foreach (var doubt in await contents.Places.DoubtsAsync().ConfigureAwait(false))
+                    await NoteAsync(given, doubt).ConfigureAwait(false);
                 var code = await run(given, contents, cancel).ConfigureAwait(false);
                 await AuditAsync(given, what, code == 0 ? "done." : "done, but for some files.").ConfigureAwait(false);
                 return code;

@@ -57,6 +57,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     public async Task RunAsync(FileTally tally, CancellationToken cancel)
     {
         var hasTables = backup.Manifest.Rows.ContainsKey(FileTables.OwnersName);
+        if (hasTables) await contents.Places.ForgetAsync().ConfigureAwait(false);
         if (backup.Manifest.Format < Manifest.WithFileStores && !(adopts && hasTables)) return;
         if (adopts)
         {

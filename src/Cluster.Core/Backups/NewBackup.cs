@@ -89,6 +89,7 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
             DatabaseFilesSha256 = listHash,
             HasNoneOutside = format > Manifest.First && hadNoneOutside && await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false),
         };
+        if (files is not null && Tally.Skipped > 0) (await files.Places.DoubtsAsync().ConfigureAwait(false)).ForEach(Tally.Note);
         Tally.AddSkipped(broken);
         return new Backup(folder, manifest) { IsStale = isStale, OtherSchemas = otherSchemas };
     }

@@ -32,8 +32,17 @@ internal static class Disk
         {
             var piece = buffer.AsMemory(0, (int)Math.Min(buffer.Length, length - written));
             await content.ReadExactlyAsync(piece, cancel).ConfigureAwait(false);
-            FaultPoints.Pass("write", path);
-            await RandomAccess.WriteAsync(file, piece, written, cancel).AsTask().WaitAsync(s_writesWithin, cancel).ConfigureAwait(false);
+            try
+            {
+                FaultPoints.Pass("write", path);
+                await RandomAccess.WriteAsync(file, piece, written, cancel).AsTask().WaitAsync(s_writesWithin, cancel)
+                    .ConfigureAwait(false);
+            }
+            catch (ArgumentOutOfRangeException) // The runtime's form of EFBIG.
+            {
+                throw new IOException($"{path} is too large for its file system, or for this process's limit.");
+            }
+
             written += piece.Length;
         }
 

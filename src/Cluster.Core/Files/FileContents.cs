@@ -21,6 +21,7 @@ internal sealed class FileContents : IDisposable
         Tables = new FileTables(store);
         Owners = new FileOwners(Tables);
         Stores = new FileStores(Tables, Owners);
+        Places = new StorePlaces(Tables, Stores);
         Strays = new StrayObjects(Tables, Stores, Owners);
         Sweeper = new FileSweeper(this, Tables, Stores, Owners);
     }
@@ -28,6 +29,8 @@ internal sealed class FileContents : IDisposable
     public FileTables Tables { get; }
 
     public FileStores Stores { get; }
+
+    public StorePlaces Places { get; }
 
     public FileOwners Owners { get; }
 

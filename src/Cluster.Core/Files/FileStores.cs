@@ -63,7 +63,8 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
         : $"The file store '{name}' is not configured here; {Advice} {ForgetAdvice(name)}";
 
     /// <summary>Whether a store that the database names is an <see cref="IFileStore"/> of the application.</summary>
-    public static bool IsOfApplication(string name) => name is not (DatabaseFileStore.Called or FolderFileStore.Called or S3Options.StoreName);
+    public static bool IsOfApplication(string name) =>
+        name is not (DatabaseFileStore.Called or FolderFileStore.Called or S3Options.StoreName);
 
     /// <summary>Whether no setting can give this process that store.</summary>
     public bool IsOutOfReach(string name) => !owners.IsNode && IsOfApplication(name);

@@ -68,9 +68,15 @@ internal sealed class FilesFeature(
             await CountAsync().ConfigureAwait(false);
         }
 
-        await Task.WhenAll(contents.Stores.Others.Select(store => store.ProbeAsync())).ConfigureAwait(false);
+        await Task.WhenAll(contents.Stores.Others.Select(ProbeAsync)).ConfigureAwait(false);
         await contents.Lost.CheckAsync(contents, node.Clock, stop).ConfigureAwait(false);
         return NextStep.AfterPeriod;
+    }
+
+    private async Task ProbeAsync(GuardedFileStore store)
+    {
+        await store.ProbeAsync().ConfigureAwait(false);
+        await contents.Places.RecordAsync(store.Name).ConfigureAwait(false);
     }
 
     private async Task CountAsync()

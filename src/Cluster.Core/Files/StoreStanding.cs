@@ -30,6 +30,9 @@ internal sealed record StoreStanding(string Store)
         ? $"The file store '{Store}' had objects before this database began to use it, and no deletion or erasure reaches them. "
             + "If they are another cluster's, give this one its own folder or prefix. If their database is lost, restore its backup with "
             + "--adopt. Only if nobody needs them, run: actorcluster files prune --despite-earlier-use"
+        : IsCopy
+        ? $"The file store '{Store}' has objects that this database does not know or does not own, and no deletion or erasure reaches "
+            + "them. If the cluster of which it is a copy is gone for good, run files adopt, and then: actorcluster files prune"
         : $"The file store '{Store}' has objects that this database does not know, as a restore or a rollback leaves them. "
             + "Deletion and erasure do not reach them. If no other cluster uses that store, run: actorcluster files prune";
 
