@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using ActorCluster.Files;
-using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Tests.Files;
 
