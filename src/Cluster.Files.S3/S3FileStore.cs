@@ -111,16 +111,15 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
 
     public async IAsyncEnumerable<string> KeysAsync([EnumeratorCancellation] CancellationToken cancel)
     {
-        // The delimiter leaves out the folders below the prefix, which may be other clusters'.
-        var request = new ListObjectsV2Request { BucketName = _bucket, Prefix = _prefix, Delimiter = "/" };
-        do
+        var isEmpty = true;
+        await foreach (var key in KeysBelowAsync(_prefix, cancel).ConfigureAwait(false))
         {
-            var page = await _client.ListObjectsV2Async(request, cancel).ConfigureAwait(false);
-            if (page.IsTruncated is null) FromS3(page.Name);
-            foreach (var found in page.S3Objects ?? []) yield return found.Key[_prefix.Length..];
-            request.ContinuationToken = page.IsTruncated == true ? FromS3(page.NextContinuationToken) : null;
+            isEmpty = false;
+            yield return key;
         }
-        while (request.ContinuationToken is not null);
+
+        if (!isEmpty || Shortened(_prefix) == _prefix) yield break;
+        await foreach (var key in KeysBelowAsync(Shortened(_prefix), cancel).ConfigureAwait(false)) yield return key;
     }
 
     public string? CodeOf(Exception failure) => failure switch
@@ -136,6 +135,19 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
 
     public void Dispose() => _client.Dispose();
 
+    /// <summary>Some servers drop <c>//</c>, <c>.</c> and <c>..</c> from an object's path, but not from a listing's prefix.</summary>
+    private static string Shortened(string prefix)
+    {
+        List<string> folders = [];
+        foreach (var name in prefix.Split('/').Where(name => name is not ("" or ".")))
+        {
+            if (name != "..") folders.Add($"{name}/");
+            else if (folders.Count > 0) folders.RemoveAt(folders.Count - 1);
+        }
+
+        return string.Concat(folders);
+    }
+
     /// <summary>Returns a field that S3's answer always has. The SDK takes any page with the status 200 for such an answer.</summary>
     private static string FromS3(string? field) => string.IsNullOrEmpty(field) ? throw new IOException(Impostor) : field;
 
@@ -145,6 +157,20 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         var part = new Part(ArrayPool<byte>.Shared.Rent(length), length);
         await content.ReadExactlyAsync(part.Buffer.AsMemory(0, length), cancel).ConfigureAwait(false);
         return part;
+    }
+
+    private async IAsyncEnumerable<string> KeysBelowAsync(string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        // The delimiter leaves out the folders below the prefix, which may be other clusters'.
+        var request = new ListObjectsV2Request { BucketName = _bucket, Prefix = prefix, Delimiter = "/" };
+        do
+        {
+            var page = await _client.ListObjectsV2Async(request, cancel).ConfigureAwait(false);
+            if (page.IsTruncated is null) FromS3(page.Name);
+            foreach (var found in page.S3Objects ?? []) yield return found.Key[prefix.Length..];
+            request.ContinuationToken = page.IsTruncated == true ? FromS3(page.NextContinuationToken) : null;
+        }
+        while (request.ContinuationToken is not null);
     }
 
     private async Task WriteWholeAsync(string key, Stream content, long length, CancellationToken cancel)

@@ -13,12 +13,16 @@ namespace ActorCluster.Files;
 /// </summary>
 internal sealed class GuardedFileStore(IFileStore store, FileTables tables, FileOwners owners) : IFileStore
 {
+    /// <summary>More objects in a row that do not answer are a failure of the store, or each further one would cost as long.</summary>
+    private const int SilentObjectsMax = 3;
+
     private static readonly TimeSpan s_answersWithin = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_reportedFor = TimeSpan.FromMinutes(10);
 
     private readonly Lock _lock = new();
     private readonly StoreMarker _marker = new(store, tables, owners);
     private readonly StoreHeir _heir = new(store, tables);
+    private readonly HashSet<string> _silent = [];
     private Task? _probe;
     private volatile string? _probeFault;
     private volatile Fault? _fault;
@@ -198,19 +202,26 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             FaultPoints.Pass("store", key);
             await call().ConfigureAwait(false);
             FaultPoints.Pass("after store", key);
-            if (onOneObject is not null && _fault?.Of == (onOneObject, key)) _fault = null;
+            if (onOneObject is null) return;
+            lock (_lock) _silent.Clear();
+            if (_fault?.Of == (onOneObject, key)) _fault = null;
         }
         catch (Exception cause) when (cause is not (UploadException or DownloadException or HostException))
         {
             cancel.ThrowIfCancellationRequested();
 
-            // While the marker can be read, the store works. A timeout stays the store's, or each further object would cost as long.
-            var isOfOneObject = onOneObject is not null && !IsSilence(cause);
+            // While the marker can be read, the store works.
+            var isOfOneObject = onOneObject is not null && (!IsSilence(cause) || IsAmongFirstSilent(key));
             if (isOfOneObject) await ProbeAsync().ConfigureAwait(false);
             var text = Describe(isOfOneObject ? $"cannot {onOneObject} the object {key}" : "cannot be used", cause);
-            _fault = new Fault(text, Stopwatch.GetTimestamp(), IsSilence(cause), (onOneObject, key));
+            _fault = new Fault(text, Stopwatch.GetTimestamp(), IsSilence(cause) && !isOfOneObject, (onOneObject, key));
             throw HostException.OfFileStore(Name, text, isOfOneObject);
         }
+    }
+
+    private bool IsAmongFirstSilent(string key)
+    {
+        lock (_lock) return _silent.Contains(key) || (_silent.Count < SilentObjectsMax && _silent.Add(key));
     }
 
     private static bool IsSilence(Exception cause) => cause is TimeoutException or OperationCanceledException;

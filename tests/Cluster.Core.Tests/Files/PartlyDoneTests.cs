@@ -136,6 +136,28 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
         });
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(9)]
+    public async Task An_object_that_does_not_answer_stops_only_itself_but_many_are_a_failure_of_their_store(int silent)
+    {
+        var site = await NewSite().StartAsync();
+        for (var file = 0; file < 9; file++) await site.SendAsync(5);
+        var keys = Objects.Select(Path.GetFileName).Take(silent).ToList();
+        var waits = 0;
+
+        await Task.Run(() =>
+        {
+            FaultPoints.Inject(point => point.Action == "store" && keys.Contains(point.Subject) ? Silence() : null);
+            return site.ExpectToolAsync(["backup", site.Backups], 1, silent == 1 ? $"cannot read the object {keys[0]}" : "cannot be used");
+        });
+
+        Assert.Equal(silent == 1 ? 1 : 0, Directory.GetDirectories(site.Backups).Length);
+        Assert.InRange(waits, 1, 8);
+
+        TimeoutException Silence() => new($"{Interlocked.Increment(ref waits)}");
+    }
+
     /// <summary>Runs the tool, and sends a file of 6 bytes when that first runs such a statement.</summary>
     private static async Task<(string Id, (int Code, string Said) Tool)> OvertakeAsync(FileSite site, string sql, params string[] words)
     {

@@ -81,6 +81,18 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
         await site.ExpectAsync(file.Id, 400_000);
     }
 
+    [Theory]
+    [InlineData("//files")]
+    [InlineData("/other/../files")]
+    public async Task Objects_are_listed_also_if_the_server_shortens_their_prefix(string ending)
+    {
+        using var store = new S3FileStore(servers.S3.OptionsFor($"{Guid.NewGuid():N}{ending}"));
+
+        await store.WriteAsync("key", new MemoryStream(new byte[5]), 5, default);
+
+        Assert.Equal(["key"], await store.KeysAsync(default).ToListAsync());
+    }
+
     protected override async Task<List<string>> ObjectsAsync()
     {
         var client = servers.S3.Client;
