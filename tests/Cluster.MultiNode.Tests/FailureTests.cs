@@ -69,6 +69,31 @@ public sealed class FailureTests(ITestOutputHelper output)
 
     [Fact]
     [Trait(Needs.Name, Needs.Linux)]
+    public async Task A_node_that_is_frozen_again_before_its_controller_could_stop_keeps_its_process()
+    {
+        await using var cluster = new SampleCluster(1);
+        await cluster.StartAsync();
+        var node = cluster[0];
+        await BeginsTermAsync(1);
+
+        foreach (var seconds in (double[])[3.5, 1.1, 1.1, 1.1])
+        {
+            await node.PauseAsync();
+            await Task.Delay(TimeSpan.FromSeconds(seconds));
+            node.Resume();
+            Thread.Sleep(1);
+        }
+
+        await BeginsTermAsync(2);
+
+        Task BeginsTermAsync(int term) => Await.UntilAsync(
+            $"term {term} begins", TimeSpan.FromSeconds(30),
+            () => Task.FromResult(node.Lines.Any(line => line.Contains($"node-controller begins term {term}", StringComparison.Ordinal))),
+            node.DescribeAsync);
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Linux)]
     public async Task A_node_frozen_in_the_middle_of_a_write_stops_the_others_only_until_it_is_killed()
     {
         await using var cluster = new SampleCluster(2);

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorCluster.Controller;
 
 namespace ActorCluster.Controllers;
@@ -85,11 +86,24 @@ internal sealed class ControllerWork
         {
             if (!IsOver) continue;
             Lose();
-            if (Ended.Wait(_times.StopWithin)) return; // Counted from now: a process that was frozen gets its chance.
+            if (EndsInTime()) return;
             _endProcess(
                 $"Controller {Term.Name}: its work goes on {_times.StopWithin.TotalSeconds:0.#} s after term {Term.Token} was over, and another node may begin. " +
                 "This process ends. Have RunAsync end when its CancellationToken is cancelled; a singleton actor must not block for so long.");
             return;
         }
+    }
+
+    /// <summary>Only the time in which this process runs counts, so work that was frozen with it gets its chance.</summary>
+    private bool EndsInTime()
+    {
+        for (var left = _times.StopWithin; left > TimeSpan.Zero;)
+        {
+            var since = Stopwatch.GetTimestamp();
+            if (Ended.Wait(left < LookEvery ? left : LookEvery)) return true;
+            left -= TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(since).Ticks, 2 * LookEvery.Ticks));
+        }
+
+        return false;
     }
 }
