@@ -46,15 +46,24 @@ internal static class BackupVerbs
         using var connections = store.Postgres;
         using var files = given.GetValue(WithoutFiles) ? null : FileOption.Open(given, store);
         var tally = new FileTally();
+        var folder = new BackupFolder(store, given.GetRequiredValue(Shelf));
         Backup? made = null;
+        string? vanished = null;
         List<SparedBackup> spared = [];
         List<string> retired = [];
         const string NextStep = "The backups that are to be kept are whole. Run it again; that also deletes what is left of the others.";
         await new LongWork(given, tally, NextStep) { HasBegun = () => tally.HasBegun }
             .RunAsync(async cancel =>
             {
+                var wasEmpty = shelf.IsEmpty;
                 made = await new NewBackup(store, shelf) { Files = files, Tally = tally }.MakeAsync(DateTimeOffset.UtcNow, cancel)
                     .ConfigureAwait(false);
+                if (wasEmpty && made.Manifest.Rows.ContainsKey(BackupFolder.Table))
+                {
+                    await using var db = await store.OpenAsync(SessionKind.Bulk).ConfigureAwait(false);
+                    vanished = await folder.VanishedAsync(db, isOfNode: false).ConfigureAwait(false);
+                }
+
                 if (made.Manifest.Files is not null) retired = await new FileInventory(files!).RetirementsAsync().ConfigureAwait(false);
                 tally.Begin($"deleting the backups before {made.Folder}, which is made");
                 if (given.GetValue(Keep) is { } count && !made.IsStale && retired.Count == 0)
@@ -62,8 +71,7 @@ internal static class BackupVerbs
             }).ConfigureAwait(false);
 
         // For the control centre. The audit below reports a database that takes no writes.
-        await new BackupFolder(store, given.GetRequiredValue(Shelf)).NoteAsync(made!)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await folder.NoteAsync(made!).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var notAudited = await ToolAudit.WriteAsync(given, $"backup to {made!.Folder}").ConfigureAwait(false);
         var code = Told(given, "made", made, new Outcome(tally)
         {
@@ -76,6 +84,7 @@ internal static class BackupVerbs
                 .. tally.Notes,
                 .. shelf.Warnings,
                 .. shelf.DatedAfter(made.Manifest.MadeAt),
+                .. ((string?[])[vanished]).OfType<string>(),
                 .. ((string?[])[given.GetValue(Keep) is null ? null : shelf.OfOtherOrigins(made), made.OtherSchemas]).OfType<string>(),
             ],
             IfIncomplete = $"The backup lacks these files. {FileInventory.PutBackAdvice}",
@@ -125,13 +134,14 @@ internal static class BackupVerbs
 
         var notAudited = await ToolAudit.WriteAsync(given, $"restore of {backup.Manifest.MadeAt:u} from {backup.Folder}")
             .ConfigureAwait(false);
-        return Told(given, "restored", backup, new Outcome(restore.Tally)
+        var code = Told(given, "restored", backup, new Outcome(restore.Tally)
         {
             LeftOut = leftOut,
             LacksFiles = backup.Manifest.BrokenFiles > 0,
             NotAudited = notAudited,
             IfIncomplete = $"Nodes can start, but lack these files. {FileInventory.PutBackAdvice}",
         });
+        return restore.Files!.HasInheritanceFailed ? 1 : code;
     }
 
     private static async Task TellOfFilesAsync(ParseResult given, Restore restore)
@@ -154,7 +164,8 @@ internal static class BackupVerbs
             await error.WriteLineAsync($"the backup's files went to: {target.Name}").ConfigureAwait(false);
             await error.WriteLineAsync(
                 "the original's folder or prefix is not touched, and no erasure reaches it: "
-                + "delete it once it is retired and no file is missing").ConfigureAwait(false);
+                + "delete it once no node has it in its settings and no file is missing. "
+                + "If the nodes keep it for new files, run files adopt and files prune instead").ConfigureAwait(false);
         }
 
         foreach (var store in restore.Files.Unlisted)
@@ -193,7 +204,7 @@ internal static class BackupVerbs
         {
             people.Line($"{what}: {backup.Folder}, with {events:N0} events up to {at:u}");
             if (backup.Manifest.Files is { } copies)
-                people.Line($"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost before the backup");
+                people.Line($"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost or unreadable");
             else if (backup.Manifest.LeavesFilesOut) people.Line("files outside the database: left out");
             if (backup.Manifest.BrokenFiles is > 0 and var broken)
                 people.Line($"files in the database that were lost or damaged: {broken:N0}");

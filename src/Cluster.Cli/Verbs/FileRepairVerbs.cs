@@ -12,8 +12,6 @@ internal static class FileRepairVerbs
     private static readonly Option<bool> s_despiteEarlier =
         new("--despite-earlier-use") { Description = "Prunes although the store had objects before this database used it." };
     private static readonly Option<bool> s_despiteLost = new("--despite-lost-files") { Description = "Prunes although files are lost." };
-    private static readonly Option<bool> s_sameStore =
-        new("--same-store") { Description = "Confirms that the tool has the nodes' stores, though by another path or address." };
     private static readonly Option<string[]> s_replaceChanged = new("--replace-changed")
     {
         Description = $"Also replaces this file from before 0.4.0, which differs from its backup; or {FilePutBack.All}. May be repeated.",
@@ -33,14 +31,14 @@ internal static class FileRepairVerbs
     public static IEnumerable<Command> Make() =>
     [
         With(
-            new("put-back", "Gets lost and damaged files from backups, while nodes run.") { s_backups, s_replaceChanged }, PutBackAsync,
-            given => $"put-back {given.GetValue(s_backups)}".TrimEnd()),
+            new("put-back", "Gets lost and damaged files from backups, while nodes run.") { s_backups, s_replaceChanged, SameStore },
+            PutBackAsync, given => $"put-back {given.GetValue(s_backups)}".TrimEnd()),
         With(
-            new("give-up", "Deletes files that stay lost or damaged, and leaves their messages.") { s_ids, Yes, s_sameStore }, GiveUpAsync,
+            new("give-up", "Deletes files that stay lost or damaged, and leaves their messages.") { s_ids, Yes, SameStore }, GiveUpAsync,
             given => given.GetValue(Yes) ? $"give-up {string.Join(' ', given.GetRequiredValue(s_ids).Take(10))}" : null),
         With(
-            new("prune", "Deletes the objects that the database does not know.") { Yes, s_despiteLost, s_despiteEarlier }, PruneAsync,
-            given => given.GetValue(Yes) ? "prune" : null),
+            new("prune", "Deletes the objects that the database does not know.") { Yes, s_despiteLost, s_despiteEarlier, SameStore },
+            PruneAsync, given => given.GetValue(Yes) ? "prune" : null),
     ];
 
     private static async Task<int> PutBackAsync(ParseResult given, FileContents contents, CancellationToken cancel)
@@ -77,7 +75,7 @@ internal static class FileRepairVerbs
         if (ids.Count > 1 && ids.Contains(FilePutBack.All)) throw new RefusalException($"give ids or {FilePutBack.All}, not both.");
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = new FileTally();
-        var giveUp = new FileGiveUp(contents, tally) { HasSameStores = given.GetValue(s_sameStore) };
+        var giveUp = new FileGiveUp(contents, tally);
         tally.Begin("looking for lost files");
         await new LongWork(given, tally, Resume) { HasBegun = () => tally.Files > 0 }.RunAsync(async stop =>
         {

@@ -16,6 +16,10 @@ internal static class FileVerbSupport
 
     public static readonly Option<bool> Yes = new("--yes") { Description = "Confirms it." };
 
+    /// <summary>A verb that has it refuses what may be an old copy of a store. The others only warn: scripts for 0.3.0 lack it.</summary>
+    public static readonly Option<bool> SameStore =
+        new("--same-store") { Description = "Confirms that the tool has the nodes' stores, and no copy of them." };
+
     /// <param name="verb">Gets the option of the database.</param>
     /// <param name="run">Returns the exit code.</param>
     /// <param name="audited">Its words for the audit log; null if it has only read.</param>
@@ -34,8 +38,7 @@ internal static class FileVerbSupport
             {
                 if (await contents.Owners.IsSecretUnknownAsync().ConfigureAwait(false))
                     throw new RefusalException("no node of this database has used the secret in Cluster__Secret. Correct or unset it.");
-                foreach (var doubt in await contents.Places.DoubtsAsync().ConfigureAwait(false))
-                    await NoteAsync(given, doubt).ConfigureAwait(false);
+                if (!given.GetValue(SameStore)) await CheckPlacesAsync(verb, given, contents).ConfigureAwait(false);
                 var code = await run(given, contents, cancel).ConfigureAwait(false);
                 await AuditAsync(given, what, code == 0 ? "done." : "done, but for some files.").ConfigureAwait(false);
                 return code;
@@ -70,6 +73,14 @@ internal static class FileVerbSupport
             if (tally.Skipped > 0) people.Line($"{tally.Skipped:N0} {ofSkipped}");
         });
         return tally.Skipped + tally.Unreached == 0 ? 0 : 1;
+    }
+
+    private static async Task CheckPlacesAsync(Command verb, ParseResult given, FileContents contents)
+    {
+        var doubts = (await contents.Places.DoubtsAsync().ConfigureAwait(false)).ConvertAll(doubt => doubt.Text);
+        if (doubts.Count > 0 && verb.Options.Contains(SameStore))
+            throw new RefusalException($"{string.Join(' ', doubts)} If the tool has the nodes' files, add {SameStore.Name}.");
+        foreach (var doubt in doubts) await NoteAsync(given, doubt).ConfigureAwait(false);
     }
 
     private static async Task AuditAsync(ParseResult given, string? what, string outcome)

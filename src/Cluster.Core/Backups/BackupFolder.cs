@@ -25,10 +25,10 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
         $"SELECT made_at, folder FROM {store.Table(Table)} ORDER BY made_at DESC LIMIT 1").ConfigureAwait(false)).FirstOrDefault();
 
     /// <summary>For a folder without backups: a warning if some were made under its path, on any machine; else null.</summary>
-    public async Task<string?> VanishedAsync(StoreSession db) => (await db.ReadAsync(
-        row => "The backups in Cluster:Backup:Folder have vanished; the last was made at "
+    public async Task<string?> VanishedAsync(StoreSession db, bool isOfNode = true) => (await db.ReadAsync(
+        row => $"The backups in {(isOfNode ? "Cluster:Backup:Folder" : _path)} have vanished; the last was made at "
             + $"{DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)):u} on {row.GetString(1).Split(':')[0]}. "
-            + "If the folder is a share, mount it again, then restart this node.",
+            + $"If the folder is a share, {(isOfNode ? "mount it again, then restart this node" : "move this one away and mount it")}.",
         $"""
         SELECT made_at, folder FROM {store.Table(Table)}
         WHERE substr(folder, length(folder) - length(@path) + 1) = @path ORDER BY made_at DESC LIMIT 1

@@ -50,9 +50,13 @@ internal sealed class BackupShelf(string folder)
     /// <summary>First deletes what killed runs have left, since the new backup may need that space.</summary>
     public UnfinishedBackup Begin(DateTimeOffset now)
     {
-        var remnants = Folders(UnfinishedBackup.Ending)
-            .Where(found => UnfinishedBackup.IsAbandoned(found.Path) ?? now - found.At > GivenUpAfter);
-        _undeleted = [.. remnants.Concat(Folders(Pruned)).Select(found => TryDelete(found.Path)).OfType<string>()];
+        var unfinished = Folders(UnfinishedBackup.Ending).ToLookup(found => Manifest.IsDenied(found.Path));
+        var remnants = unfinished[false].Where(found => UnfinishedBackup.IsAbandoned(found.Path) ?? now - found.At > GivenUpAfter);
+        _undeleted =
+        [
+            .. unfinished[true].Select(found => $"{found.Path} is another user's unfinished backup. Unless that still runs, delete it."),
+            .. remnants.Concat(Folders(Pruned)).Select(found => TryDelete(found.Path)).OfType<string>(),
+        ];
         return new UnfinishedBackup(PathOf(now));
     }
 

@@ -23,8 +23,11 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// <summary>Why a store fails of which this restore needs nothing; else null.</summary>
     public string? UnneededStoreFault { get; private set; }
 
-    /// <inheritdoc cref="FileStores.InheritAsync" />
-    public IReadOnlyList<string> NotInherited { get; private set; } = [];
+    /// <summary>Why the former database may not be retired in a store.</summary>
+    public List<string> NotInherited { get; } = [];
+
+    /// <summary>A store that it was given has failed, so the former database is not retired there.</summary>
+    public bool HasInheritanceFailed { get; private set; }
 
     /// <summary>The application's stores whose files were copied to <see cref="Target"/>.</summary>
     public List<string> Unlisted { get; private set; } = [];
@@ -57,18 +60,20 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     public async Task RunAsync(FileTally tally, CancellationToken cancel)
     {
         var hasTables = backup.Manifest.Rows.ContainsKey(FileTables.OwnersName);
-        if (hasTables) await contents.Places.ForgetAsync().ConfigureAwait(false);
         if (backup.Manifest.Format < Manifest.WithFileStores && !(adopts && hasTables)) return;
         if (adopts)
         {
             await ExpectOriginalStoresAsync().ConfigureAwait(false);
             await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
-            (NotInherited, _) = await contents.Stores.InheritAsync().ConfigureAwait(false);
+            (var faults, HasInheritanceFailed) = await contents.Stores.InheritAsync().ConfigureAwait(false);
+            NotInherited.AddRange(faults);
+            NotInherited.AddRange((await contents.Places.DoubtsAsync().ConfigureAwait(false)).Select(doubt => doubt.AfterAdoption));
             await new FilePutBack(contents, [backup], tally) { IsRestore = true }.RunAsync(cancel).ConfigureAwait(false);
         }
         else if (Target is { } target)
         {
             await _mark().ConfigureAwait(false);
+            await contents.Places.RecordAsync(target.Name).ConfigureAwait(false);
             await CopyAsync(target, tally, cancel).ConfigureAwait(false);
             await DetachFromOriginalAsync(target, tally, cancel).ConfigureAwait(false);
         }

@@ -89,7 +89,8 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
             DatabaseFilesSha256 = listHash,
             HasNoneOutside = format > Manifest.First && hadNoneOutside && await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false),
         };
-        if (files is not null && Tally.Skipped > 0) (await files.Places.DoubtsAsync().ConfigureAwait(false)).ForEach(Tally.Note);
+        if (files is not null && Tally.Skipped > 0)
+            (await files.Places.DoubtsAsync().ConfigureAwait(false)).ForEach(doubt => Tally.Note(doubt.Text));
         Tally.AddSkipped(broken);
         return new Backup(folder, manifest) { IsStale = isStale, OtherSchemas = otherSchemas };
     }

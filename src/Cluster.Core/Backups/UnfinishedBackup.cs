@@ -23,7 +23,7 @@ internal sealed class UnfinishedBackup : IDisposable
 
     public string Folder { get; }
 
-    /// <summary>Null if its lock does not tell, as for a folder of 0.3.0 or of another user.</summary>
+    /// <summary>Null if its lock does not tell, as for a folder of 0.3.0.</summary>
     public static bool? IsAbandoned(string folder)
     {
         try

@@ -34,6 +34,9 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
     /// <summary>For an object of unknown length.</summary>
     public bool MayEndEarly { get; init; }
 
+    /// <summary>Called with the cause if the store's stream fails.</summary>
+    public Action<Exception>? BrokeOff { get; init; }
+
     /// <exception cref="DownloadException">The store has failed, or has fewer or other bytes.</exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
@@ -49,6 +52,7 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
         }
         catch (Exception cause) when (!cancellationToken.IsCancellationRequested)
         {
+            BrokeOff?.Invoke(cause);
             var reason = limit.IsCancellationRequested ? "It has sent nothing for a minute." : StoreErrors.WithCauses(cause);
             throw new DownloadException($"The file store '{store}' has broken off: {reason}", cause);
         }

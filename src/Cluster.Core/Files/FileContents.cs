@@ -120,7 +120,10 @@ internal sealed class FileContents : IDisposable
         if (await store.OpenAsync(key, offset, length, cancel).ConfigureAwait(false) is { } content)
         {
             var sha256 = length == stored.Bytes ? stored.Sha256 : "";
-            return new DownloadStream(content, length, store.Name, sha256, lost: () => Lost.Add(stored, key));
+            return new DownloadStream(content, length, store.Name, sha256, lost: () => Lost.Add(stored, key))
+            {
+                BrokeOff = cause => (store as GuardedFileStore)?.BrokeOff(key, cause),
+            };
         }
 
         if (await IsWantedAsync(stored.Id).ConfigureAwait(false)) Lost.Add(stored, key);

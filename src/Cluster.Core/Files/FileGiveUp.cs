@@ -10,9 +10,6 @@ internal sealed class FileGiveUp(FileContents contents, FileTally tally)
     /// <summary>How many files <see cref="ChooseAsync"/> has found.</summary>
     public int Count => _lost.Count;
 
-    /// <summary>The operator has confirmed that the tool's stores are the nodes', although their places differ.</summary>
-    public bool HasSameStores { get; init; }
-
     /// <summary>Returns why one of the files may still be saved, so that none must be deleted; else null.</summary>
     /// <param name="ids">Null for those whose loss the database itself shows, since the tool may have an old copy of a store.</param>
     /// <param name="cancel">Ends it.</param>
@@ -29,8 +26,6 @@ internal sealed class FileGiveUp(FileContents contents, FileTally tally)
             _lost.Add(file);
         }
 
-        if (!HasSameStores && _lost.Count > 0 && await contents.Places.DoubtsAsync().ConfigureAwait(false) is not [])
-            return $"The nodes may have the file {_lost[0].Id}. Give their stores, or add --same-store if the tool has those.";
         if (await spares.FindUnknownAsync(_lost, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false) is { } unknown)
             return Saved(unknown);
         return _lost.Find(file => spares.DoubtAbout(file) is not null) is { } doubtful

@@ -134,7 +134,7 @@ internal sealed class FileInventory(FileContents contents)
         List<string> faults = [.. unusable.Values, .. tally.Problems];
         if (tally.Skipped > 0) faults.Add($"In all, {tally.Skipped} files are lost, damaged or unreadable. {PutBackAdvice}");
         List<string?> warnings = [BorrowedWarning(use)];
-        if (tally.Skipped > 0) warnings.AddRange(await contents.Places.DoubtsAsync().ConfigureAwait(false));
+        if (tally.Skipped > 0) warnings.AddRange((await contents.Places.DoubtsAsync().ConfigureAwait(false)).Select(doubt => doubt.Text));
         foreach (var store in contents.Stores.Others.Where(store => !unusable.ContainsKey(store.Name)))
         {
             try

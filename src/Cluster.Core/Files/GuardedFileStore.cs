@@ -110,7 +110,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         return new(Name)
         {
             WasUsed = StoreMarker.IsOfUsedStore(marker),
-            IsRetired = await IsRetiredAsync().ConfigureAwait(false),
+            Heirship = await HeirshipAsync().ConfigureAwait(false),
             IsCopy = isCopy,
             IsBorrowed = isCopy && await owners.HasForeignInAsync(Name).ConfigureAwait(false),
         };
@@ -121,7 +121,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     public async Task<string?> WhyNoChangeAsync()
     {
         await ProbeAsync().ConfigureAwait(false);
-        return new StoreStanding(Name) { IsRetired = await IsRetiredAsync().ConfigureAwait(false) }.WhyNoChange;
+        return new StoreStanding(Name) { Heirship = await HeirshipAsync().ConfigureAwait(false) }.WhyNoChange;
     }
 
     /// <exception cref="HostException">The store has failed, or the database is retired.</exception>
@@ -153,6 +153,10 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         return content;
     }
 
+    /// <summary>Makes the failure of a stream of <see cref="OpenAsync"/> the <see cref="Warning"/>.</summary>
+    public void BrokeOff(string key, Exception cause) =>
+        _fault = new Fault(Describe($"cannot read the object {key}", cause), Stopwatch.GetTimestamp(), IsSilence: false, Of: default);
+
     /// <inheritdoc cref="OpenAsync" path="/exception" />
     public async Task DeleteAsync(string key, CancellationToken cancel)
     {
@@ -182,13 +186,13 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         ? key
         : throw new InvalidDataException("The database names an object by no valid key.");
 
-    private async Task<bool> IsRetiredAsync()
+    private async Task<Heirship> HeirshipAsync()
     {
-        var isRetired = false;
-        await GuardAsync(
-            "heir", async () => isRetired = await _heir.IsAnotherAsync().WaitAsync(s_answersWithin).ConfigureAwait(false), default)
+        var heirship = Heirship.Undisputed;
+        await GuardAsync("heir", async () => heirship = await _heir.ReadAsync().WaitAsync(s_answersWithin).ConfigureAwait(false), default)
             .ConfigureAwait(false);
-        return isRetired;
+        if (heirship == Heirship.Unconfirmed) await ProbeAsync().ConfigureAwait(false); // An empty mount point has no token either.
+        return heirship;
     }
 
     /// <param name="key">What the call is about.</param>

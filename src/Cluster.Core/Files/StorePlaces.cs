@@ -9,27 +9,32 @@ internal sealed class StorePlaces(FileTables tables, FileStores stores)
     /// <summary>Ends the name of a row of <see cref="FileTables.Markers"/>. No store's name has a space.</summary>
     private const string RowEnding = " place";
 
-    /// <summary>For a node that has found the store's marker.</summary>
+    /// <summary>For a node that has found the store's marker, and a restore that has marked it.</summary>
     public async Task RecordAsync(string store)
     {
-        if (Here(store) is not { } place || (await RecordedAsync().ConfigureAwait(false)).Contains((store, place))) return;
+        if (Here(store) is not { } place || (await RowsAsync().ConfigureAwait(false)).GetValueOrDefault(store + RowEnding) == place) return;
         await tables.WriteAsync(
             $"INSERT INTO {tables.Markers}(store, marker) VALUES(@row, @place) ON CONFLICT (store) DO UPDATE SET marker = @place",
             ("row", store + RowEnding), ("place", place)).ConfigureAwait(false);
     }
 
-    /// <summary>For a restore, whose nodes have yet to start.</summary>
-    public Task ForgetAsync() => tables.WriteAsync($"DELETE FROM {tables.Markers} WHERE store LIKE '%{RowEnding}'");
+    /// <summary>A store that the cluster has never used has none.</summary>
+    public async Task<List<PlaceDoubt>> DoubtsAsync()
+    {
+        var rows = await RowsAsync().ConfigureAwait(false);
+        return
+        [
+            .. from store in rows.Keys.Select(row => row.Split(' ')[0]).Distinct().Order(StringComparer.Ordinal)
+               let here = Here(store)
+               let recorded = rows.GetValueOrDefault(store + RowEnding)
+               where here is not null && here != recorded
+               select new PlaceDoubt(store, recorded, here),
+        ];
+    }
 
-    /// <summary>For each store that this process has in another place, a text that says so.</summary>
-    public async Task<List<string>> DoubtsAsync() =>
-        (await RecordedAsync().ConfigureAwait(false)).FindAll(node => Here(node.Store) is { } here && here != node.Place).ConvertAll(node =>
-            $"The nodes have the store '{node.Store}' at {node.Place}, and the tool at {Here(node.Store)}. "
-            + "Unless that is another way to the same files, it is an old copy: correct --files.");
-
-    private Task<List<(string Store, string Place)>> RecordedAsync() => tables.ReadAsync(
-        $"SELECT store, marker FROM {tables.Markers} WHERE store LIKE '%{RowEnding}'",
-        row => (row.GetString(0)[..^RowEnding.Length], row.GetString(1)));
+    private async Task<Dictionary<string, string>> RowsAsync() =>
+        (await tables.ReadAsync($"SELECT store, marker FROM {tables.Markers}", row => (row.GetString(0), row.GetString(1)))
+            .ConfigureAwait(false)).ToDictionary();
 
     private string? Here(string store) => (store, stores.Options) switch
     {

@@ -7,8 +7,7 @@ internal sealed record StoreStanding(string Store)
     /// <summary>It had objects when the database recorded its <see cref="StoreMarker"/>.</summary>
     public bool WasUsed { get; init; }
 
-    /// <summary>Another database is its <see cref="StoreHeir"/>.</summary>
-    public bool IsRetired { get; init; }
+    public Heirship Heirship { get; init; }
 
     /// <summary>The database comes from another cluster, and has not adopted that one's objects.</summary>
     public bool IsCopy { get; init; }
@@ -16,12 +15,18 @@ internal sealed record StoreStanding(string Store)
     /// <summary>Some of those objects are in this store.</summary>
     public bool IsBorrowed { get; init; }
 
-    public string? WhyNoChange => !IsRetired ? null
-        : $"Another database has adopted the file store '{Store}', so this one is retired and changes nothing there. Use that "
-            + "database. Only if it is gone for good, run with this one and its stores: actorcluster files adopt";
+    public string? WhyNoChange => Heirship switch
+    {
+        Heirship.Lost => $"Another database has adopted the file store '{Store}', so this one is retired and changes nothing there. "
+            + "Use that database. Only if it is gone for good, run with this one and its stores: actorcluster files adopt",
+        Heirship.Unconfirmed => $"This database has adopted the file store '{Store}', but the one here has no note of that, so nothing is "
+            + "changed in it. One of the two is a copy. If this one is right, and no other cluster uses it, run with it files adopt, "
+            + "and then: actorcluster files put-back",
+        _ => null,
+    };
 
     /// <summary>What a copy takes for a lost file may be one that the original has erased.</summary>
-    public string? WhyNoPutBack => IsRetired || !IsBorrowed ? null
+    public string? WhyNoPutBack => WhyNoChange is not null || !IsBorrowed ? null
         : $"The file store '{Store}' belongs to the cluster of which this database is a copy, so the files went to the database instead. "
             + "If that cluster is gone for good, run: actorcluster files adopt";
 

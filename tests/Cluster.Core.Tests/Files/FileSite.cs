@@ -92,7 +92,12 @@ internal sealed class FileSite : IAsyncDisposable
 
     public Task MarkedAsync() => TestCluster.UntilAsync(
         "the node has marked its store",
-        () => AskAsync($"SELECT count(*) FROM {Address.Table(FileTables.MarkersName)} WHERE store NOT LIKE '% %'"), count => count is > 0L);
+        () => AskAsync(
+            $"""
+            SELECT count(*) FROM {Address.Table(FileTables.MarkersName)} m, {Address.Table(FileTables.MarkersName)} p
+            WHERE m.store NOT LIKE '% %' AND (p.store = m.store || ' place' OR m.store NOT IN ('folder', 's3'))
+            """),
+        count => count is > 0L);
 
     public async Task RestartAsync()
     {

@@ -239,6 +239,26 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     }
 
     [Fact]
+    public async Task The_tool_says_that_earlier_backups_have_vanished()
+    {
+        var site = await NewSite().StartAsync();
+        Assert.DoesNotContain("vanished", await site.RunAsync("backup", site.Backups), StringComparison.Ordinal);
+        Directory.Move(site.Backups, $"{site.Backups} unmounted");
+
+        await site.ExpectToolAsync(["backup", site.Backups], 0, $"The backups in {site.Backups} have vanished");
+    }
+
+    [Fact]
+    public async Task An_unfinished_backup_of_another_user_is_named_at_once()
+    {
+        var site = await NewSite().StartAsync();
+        var remnant = new BackupShelf(site.Backups).PathOf(DateTimeOffset.UtcNow) + UnfinishedBackup.Ending;
+        Directory.CreateDirectory(Path.Combine(remnant, Manifest.Name)); // To open that is denied to root too.
+
+        await site.ExpectToolAsync(["backup", site.Backups], 0, $"{remnant} is another user's");
+    }
+
+    [Fact]
     public async Task A_backup_that_has_run_for_days_is_no_remnant()
     {
         var site = await NewSite().StartAsync();

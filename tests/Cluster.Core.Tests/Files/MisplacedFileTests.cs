@@ -48,7 +48,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
 
     [Theory]
     [InlineData("database", "move", "--to", "folder")]
-    [InlineData("folder", "put-back")]
+    [InlineData("folder", "put-back", "--same-store")]
     public async Task Users_get_a_file_that_the_tool_has_written_to_an_old_copy_of_the_folder(string store, params string[] words)
     {
         FileStoreOptions options = null!;
@@ -60,7 +60,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         Elsewhere(options);
         File.Copy(marker, Path.Combine(Directory.CreateDirectory(Path.Combine(options.Folder, "ma")).FullName, Path.GetFileName(marker)));
 
-        await site.RunAsync(["files", .. words, .. words is ["put-back"] ? (string[])[site.Backups] : []]);
+        await site.RunAsync(["files", .. words, .. words is ["put-back", _] ? (string[])[site.Backups] : []]);
 
         await site.ExpectAsync(file.Id, 300_000);
         await site.WarnsAsync("has lost the content of a file");

@@ -1,5 +1,4 @@
 using ActorCluster.Common;
-using ActorCluster.Files;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files;
@@ -46,6 +45,35 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     }
 
     [Fact]
+    public async Task A_restore_exits_with_1_if_it_cannot_retire_the_former_database()
+    {
+        var site = await NewSite().StartAsync();
+        await site.SendAsync(5);
+        var backup = await site.BackUpAsync();
+
+        await Task.Run(() =>
+        {
+            FaultPoints.Inject(point => point is { Action: "store", Subject: "heir" } ? new IOException("Read-only file system") : null);
+            return NewSite().ExpectToolAsync(["restore", backup, "--adopt"], 1, "can still delete");
+        });
+    }
+
+    [Fact]
+    public async Task A_read_that_breaks_off_becomes_a_warning_with_its_cause()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+
+        await Task.Run(() =>
+        {
+            FaultPoints.Inject(point => point.Action == "read" ? new IOException("Input/output error") : null);
+            return Assert.ThrowsAnyAsync<Exception>(() => site.Rooms.DownloadAsync("lobby", file.Id));
+        });
+
+        await site.WarnsAsync($"cannot read the object {Path.GetFileName(OnlyObject)}: Input/output error");
+    }
+
+    [Fact]
     public async Task An_id_that_cannot_be_acted_on_is_not_ignored()
     {
         var site = await NewSite().StartAsync();
@@ -84,43 +112,6 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1);
 
         Assert.True(Directory.Exists(whole));
-    }
-
-    [Fact]
-    public async Task A_tool_with_an_old_copy_of_the_folder_says_so_and_gives_up_no_file_unless_told_to()
-    {
-        FileStoreOptions options = null!;
-        var site = await NewSite(change: given => options = given).StartAsync();
-        await site.MarkedAsync();
-        await site.Node.StopAsync();
-        Elsewhere(options);
-        var marker = Directory.GetFiles(Path.Combine(Share, "ma")).Single();
-        File.Copy(marker, Path.Combine(Directory.CreateDirectory(Path.Combine(options.Folder, "ma")).FullName, Path.GetFileName(marker)));
-        await site.RestartAsync();
-        var file = await site.SendAsync(5);
-        await TestCluster.UntilAsync(
-            "the node has recorded its folder",
-            () => site.AskAsync("SELECT marker FROM ac_file_marker WHERE store = 'folder place'"), place => options.Folder.Equals(place));
-        options.Folder = Share;
-
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "elsewhere", "--same-store");
-        foreach (var words in (string[][])[["check"], ["backup", site.Backups], ["files", "put-back"]])
-            await site.ExpectToolAsync(words, 1, "old copy");
-
-        await site.ExpectAsync(file.Id, 5);
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes", "--same-store"], 0, "given up: 1 files");
-    }
-
-    [Fact]
-    public async Task A_restore_into_another_folder_is_not_taken_for_an_old_copy()
-    {
-        var site = await NewSite().StartAsync();
-        await site.SendAsync(5);
-        var restored = NewSite(change: Elsewhere);
-
-        await restored.RunAsync("restore", await site.BackUpAsync());
-
-        Assert.DoesNotContain("old copy", await restored.RunAsync("files"), StringComparison.Ordinal);
     }
 
     [Fact]
