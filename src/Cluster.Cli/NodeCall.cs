@@ -21,8 +21,10 @@ internal sealed class NodeCall(ParseResult given)
 
     private static readonly TimeSpan AnswersWithin = TimeSpan.FromSeconds(30);
 
-    /// <summary>The node waits for a hook, which may be given ten minutes.</summary>
-    private static readonly TimeSpan SwitchesWithin = TimeSpan.FromMinutes(13);
+    /// <summary>
+    /// A switch waits for a hook, which may be given ten minutes. An erasure or an export may first search the journal for the user.
+    /// </summary>
+    private static readonly TimeSpan SlowAnswersWithin = TimeSpan.FromMinutes(13);
 
     private static readonly HttpClient Http = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false, ConnectTimeout = TimeSpan.FromSeconds(5) })
     {
@@ -77,17 +79,39 @@ internal sealed class NodeCall(ParseResult given)
             File.Delete(begun); // Of a run that was killed.
             var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
             if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-            await using (var target = new FileStream(begun, options)) await content.CopyToAsync(target, cancel).ConfigureAwait(false);
+            await using (var target = new FileStream(begun, options)) await CopyAsync(content, target, cancel).ConfigureAwait(false);
             Disk.FlushFile(begun);
             Disk.Rename(begun, file);
         }
-        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException or HttpRequestException)
+        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw new RefusalException($"{file} could not be written: {cause.GetBaseException().Message}");
         }
         finally
         {
             if (File.Exists(begun)) File.Delete(begun);
+        }
+    }
+
+    private static async Task CopyAsync(HttpContent content, Stream target, CancellationToken cancel)
+    {
+        await using var source = await content.ReadAsStreamAsync(cancel).ConfigureAwait(false);
+        var buffer = new byte[ForwardStream.PieceBytes];
+        while (await ReadAsync().ConfigureAwait(false) is > 0 and var count)
+            await target.WriteAsync(buffer.AsMemory(0, count), cancel).ConfigureAwait(false);
+
+        async Task<int> ReadAsync()
+        {
+            try
+            {
+                return await source.ReadAsync(buffer, cancel).AsTask().WaitAsync(SlowAnswersWithin, cancel).ConfigureAwait(false);
+            }
+            catch (Exception cause) when (cause is IOException or TimeoutException)
+            {
+                throw new UnfinishedException(
+                    "the node or its proxy has broken off, so no file is written. See their logs, and run it again with the node's own "
+                    + $"--url. {cause.GetBaseException().Message}");
+            }
         }
     }
 
@@ -116,7 +140,8 @@ internal sealed class NodeCall(ParseResult given)
         using var request = new HttpRequestMessage(method, $"{node}{(url.AbsolutePath.TrimEnd('/').EndsWith("/cluster", StringComparison.Ordinal) ? "" : "/cluster")}/api/{path}");
         if (token is not null) request.Headers.Authorization = new(ToolToken.Scheme, token);
         if (body is not null) request.Content = new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
-        using var limit = new CancellationTokenSource(path == "switch" ? SwitchesWithin : AnswersWithin);
+        var within = path is "switch" or "erase" || save is not null ? SlowAnswersWithin : AnswersWithin;
+        using var limit = new CancellationTokenSource(within);
         try
         {
             using var answer = await Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, limit.Token).ConfigureAwait(false);
@@ -135,7 +160,11 @@ internal sealed class NodeCall(ParseResult given)
         }
         catch (Exception cause) when (cause is HttpRequestException or OperationCanceledException)
         {
-            throw new RefusalException($"{node} does not answer: {cause.GetBaseException().Message.TrimEnd('.')}. {(body is null ? "Name a running node by --url." : "It may have been done.")}");
+            var why = limit.IsCancellationRequested
+                ? $"nothing has come for {within.TotalSeconds:0} s"
+                : cause.GetBaseException().Message.TrimEnd('.');
+            var next = body is null ? "Name a running node by --url." : "It may have been done.";
+            throw new RefusalException($"{node} does not answer: {why}. {next}");
         }
     }
 

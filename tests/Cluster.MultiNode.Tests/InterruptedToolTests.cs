@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using ActorCluster.Admin;
 using ActorCluster.Cli;
 using ActorCluster.Client;
 using ActorCluster.Demo.Nodes;
@@ -94,6 +96,21 @@ public sealed class InterruptedToolTests : IAsyncDisposable
         await SucceedsAsync(export);
 
         Assert.Equal([zip], Directory.GetFiles(Folder("exports")));
+    }
+
+    [Fact]
+    public async Task An_export_asks_nginx_not_to_hold_back_its_first_bytes()
+    {
+        await FillAsync();
+        var node = $"http://{_cluster[0].Clients.Authority}/cluster/api";
+        using var http = new HttpClient();
+        var cluster = (string)JsonNode.Parse(await http.GetStringAsync(new Uri($"{node}/id")))!["cluster"]!;
+        http.DefaultRequestHeaders.Authorization =
+            new(ToolToken.Scheme, new ToolToken([SampleCluster.Secret]).Issue("test", cluster, DateTimeOffset.UtcNow));
+
+        using var answer = await http.GetAsync(new Uri($"{node}/export?of=ann"));
+
+        Assert.Equal(["no"], answer.EnsureSuccessStatusCode().Headers.GetValues("X-Accel-Buffering"));
     }
 
     private static async Task<(int Code, string Said)> RunAsync(string[] words)

@@ -48,8 +48,15 @@ internal sealed class BackupShelf(string folder)
         .Select(found => $"The backup {found.Path} is dated in the future, so it is neither counted nor pruned. Check the clocks.");
 
     /// <summary>First deletes what killed runs have left, since the new backup may need that space.</summary>
+    /// <exception cref="BackupException">The folder lies in a backup.</exception>
     public UnfinishedBackup Begin(DateTimeOffset now)
     {
+        for (var above = new DirectoryInfo(folder); above is not null; above = above.Parent)
+        {
+            if (TimeOf(above.Name, "") is not null && File.Exists(Path.Combine(above.FullName, Manifest.Name)))
+                throw new BackupException($"{above.FullName} is itself a backup, and is pruned with all in it. Name the folder above it.");
+        }
+
         var unfinished = Folders(UnfinishedBackup.Ending).ToLookup(found => Manifest.IsDenied(found.Path));
         var remnants = unfinished[false].Where(found => UnfinishedBackup.IsAbandoned(found.Path) ?? now - found.At > GivenUpAfter);
         _undeleted =
@@ -125,9 +132,14 @@ internal sealed class BackupShelf(string folder)
         catch (BackupException) { return null; }
     }
 
+    private static DateTimeOffset? TimeOf(string name, string ending) =>
+        DateTimeOffset.TryParseExact(name, $"{Time}'{ending}'", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
+            ? at
+            : null;
+
     private IEnumerable<(string Path, DateTimeOffset At)> Folders(string ending)
     {
         foreach (var path in Directory.Exists(folder) ? Directory.GetDirectories(Path.GetFullPath(folder)) : [])
-            if (DateTimeOffset.TryParseExact(Path.GetFileName(path), $"{Time}'{ending}'", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)) yield return (path, at);
+            if (TimeOf(Path.GetFileName(path), ending) is { } at) yield return (path, at);
     }
 }

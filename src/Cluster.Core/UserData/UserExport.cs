@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.IO.Compression;
 using System.Text.Encodings.Web;
 using System.Text.Json;
@@ -18,6 +19,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
     /// </summary>
     private const long ComparedFirstBytesMax = 16 << 20;
 
+    private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(1);
     private static readonly JsonWriterOptions s_readable = new() { Indented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
@@ -38,21 +40,21 @@ internal sealed class UserExport(string user, RoomJournal journal)
 
         // Not disposed after a failure: that would finish the file, and a part would look like the whole.
         var zip = new ZipArchive(target, ZipArchiveMode.Create, leaveOpen: true);
-        await AddAsync(zip, "profile.json", WriteProfileAsync).ConfigureAwait(false);
+        await AddAsync(zip, "profile.json", (json, _) => WriteProfileAsync(json)).ConfigureAwait(false);
 
         // The files come first, because the messages name each by its path.
         await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false))
             await AddAsync(zip, file, cancel).ConfigureAwait(false);
-        await AddAsync(zip, "messages.json", json => WriteMessagesAsync(json, cancel)).ConfigureAwait(false);
+        await AddAsync(zip, "messages.json", (json, entry) => WriteMessagesAsync(json, entry, cancel)).ConfigureAwait(false);
         foreach (var file in _givenUp) await AddEmptyAsync(zip, file, ExportJson.Lost).ConfigureAwait(false);
         await zip.DisposeAsync().ConfigureAwait(false);
     }
 
-    private static async Task AddAsync(ZipArchive zip, string name, Func<Utf8JsonWriter, Task> write)
+    private static async Task AddAsync(ZipArchive zip, string name, Func<Utf8JsonWriter, Stream, Task> write)
     {
         await using var entry = zip.CreateEntry(name).Open();
         await using var json = new Utf8JsonWriter(entry, s_readable);
-        await write(json).ConfigureAwait(false);
+        await write(json, entry).ConfigureAwait(false);
     }
 
     private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
@@ -144,11 +146,12 @@ internal sealed class UserExport(string user, RoomJournal journal)
         json.WriteEndObject();
     }
 
-    private async Task WriteMessagesAsync(Utf8JsonWriter json, CancellationToken cancel)
+    private async Task WriteMessagesAsync(Utf8JsonWriter json, Stream entry, CancellationToken cancel)
     {
         var rows = new UserRows(journal.Store, _reader, user);
         var erasedUpTo = await new ErasureTable(journal.Store).ErasedUpToAsync(_reader, user).ConfigureAwait(false);
         var position = 0L;
+        var sinceSent = Stopwatch.StartNew();
         json.WriteStartArray();
         while (await rows.NextAsync(position, journal.OldestTicks()).ConfigureAwait(false) is var (found, reached))
         {
@@ -157,6 +160,14 @@ internal sealed class UserExport(string user, RoomJournal journal)
                 var item = row.Stored.ToItem(row.Seq);
                 await NoteGivenUpAsync(item.Event.Describe().Files).ConfigureAwait(false);
                 ExportJson.WriteEvent(json, row.Room, item, _missing);
+            }
+
+            if (json.BytesPending > 0) sinceSent.Restart();
+            if (sinceSent.Elapsed > s_silenceMax)
+            {
+                // JSON ignores a space, and a proxy would end an answer that stays silent.
+                await entry.WriteAsync(" "u8.ToArray(), cancel).ConfigureAwait(false);
+                sinceSent.Restart();
             }
 
             await json.FlushAsync(cancel).ConfigureAwait(false);

@@ -58,6 +58,7 @@ internal static class CentreCalls
 
         CentreFiles.Begin(context, "application/zip");
         context.Response.ContentType = "application/zip";
+        context.Response.Headers["X-Accel-Buffering"] = "no"; // It may send only a few bytes for minutes.
         var attachment = new ContentDispositionHeaderValue("attachment");
         attachment.SetHttpFileName($"export-{user}.zip");
         context.Response.GetTypedHeaders().ContentDisposition = attachment;

@@ -239,6 +239,16 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     }
 
     [Fact]
+    public async Task No_backup_is_made_inside_another_one_with_which_it_would_be_pruned()
+    {
+        var site = await NewSite().StartAsync();
+        var outer = await site.BackUpAsync();
+
+        foreach (var folder in (string[])[outer, Path.Combine(outer, "new", "below")])
+            await site.ExpectToolAsync(["backup", folder], ExitCodes.Refused, $"{outer} is itself a backup");
+    }
+
+    [Fact]
     public async Task The_tool_says_that_earlier_backups_have_vanished()
     {
         var site = await NewSite().StartAsync();
