@@ -30,13 +30,30 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
     {
         Action<Address> suspect = address => _membership?.Suspect(address), quarantinedBy = by => _membership?.QuarantinedBy(by);
         Context.ActorOf(Props.Create(() => new ConnectionFailureListener(suspect, quarantinedBy)), "crash-evidence");
-        _ = Task.Run(RunAsync);
-        _ = Task.Run(GuardAsync);
+        _ = Task.Run(() => SuperviseAsync(RunAsync));
+        _ = Task.Run(() => SuperviseAsync(GuardAsync));
     }
 
     protected override void PostStop() => _stop.Cancel();
 
     protected override void OnReceive(object message) => Unhandled(message);
+
+    /// <summary>Without either loop, nothing would stop this member after the others have downed it.</summary>
+    private async Task SuperviseAsync(Func<Task> loop)
+    {
+        try
+        {
+            // This actor can start while the cluster's constructor still runs, and its State throws. Get waits for that.
+            Cluster.Get(_system);
+            await loop().ConfigureAwait(false);
+        }
+        catch (Exception cause)
+        {
+            _log.Failed(cause);
+            NodeSetup.Of(_system)?.OfDowningProvider.TrySetException(cause);
+            Stop();
+        }
+    }
 
     private async Task RunAsync()
     {
