@@ -12,10 +12,17 @@ internal static class FileRepairVerbs
     private static readonly Option<bool> s_despiteEarlier =
         new("--despite-earlier-use") { Description = "Prunes although the store had objects before this database used it." };
     private static readonly Option<bool> s_despiteLost = new("--despite-lost-files") { Description = "Prunes although files are lost." };
+    private static readonly Option<bool> s_despiteLength =
+        new("--despite-same-length") { Description = "Gives up a file from before 0.4.0 although an unknown object has its length." };
     private static readonly Option<string[]> s_replaceChanged = new("--replace-changed")
     {
         Description = $"Also replaces this file from before 0.4.0, which differs from its backup; or {FilePutBack.All}. May be repeated.",
         HelpName = "ID",
+    };
+    private static readonly Option<string[]> s_take = new("--take")
+    {
+        Description = "Takes this unknown object for this lost file from before 0.4.0, if it has its length. May be repeated.",
+        HelpName = "ID=KEY",
     };
     private static readonly Argument<string?> s_backups = new("FOLDER")
     {
@@ -31,11 +38,17 @@ internal static class FileRepairVerbs
     public static IEnumerable<Command> Make() =>
     [
         With(
-            new("put-back", "Gets lost and damaged files from backups, while nodes run.") { s_backups, s_replaceChanged, SameStore },
+            new("put-back", "Gets lost and damaged files from backups, while nodes run.")
+            {
+                s_backups, s_replaceChanged, s_take, SameStore,
+            },
             PutBackAsync, given => $"put-back {given.GetValue(s_backups)}".TrimEnd()),
         With(
-            new("give-up", "Deletes files that stay lost or damaged, and leaves their messages.") { s_ids, Yes, SameStore }, GiveUpAsync,
-            given => given.GetValue(Yes) ? $"give-up {string.Join(' ', given.GetRequiredValue(s_ids).Take(10))}" : null),
+            new("give-up", "Deletes files that stay lost or damaged, and leaves their messages.")
+            {
+                s_ids, Yes, s_despiteLength, SameStore,
+            },
+            GiveUpAsync, given => given.GetValue(Yes) ? $"give-up {string.Join(' ', given.GetRequiredValue(s_ids).Take(10))}" : null),
         With(
             new("prune", "Deletes the objects that the database does not know.") { Yes, s_despiteLost, s_despiteEarlier, SameStore },
             PruneAsync, given => given.GetValue(Yes) ? "prune" : null),
@@ -47,10 +60,22 @@ internal static class FileRepairVerbs
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = LongWork.TallyThatNamesAll(given);
         var replaceable = (given.GetValue(s_replaceChanged) ?? []).Select(id => id.Trim()).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var putBack = new FilePutBack(contents, backups, tally) { Replaceable = replaceable };
+        var putBack = new FilePutBack(contents, backups, tally) { Replaceable = replaceable, Recognised = Recognised(given) };
         await new LongWork(given, tally, Resume).RunAsync(putBack.RunAsync).ConfigureAwait(false);
         var json = new JsonObject { ["putBack"] = tally.Files, ["bytes"] = tally.Bytes, ["lost"] = tally.Skipped };
         return ToldOfRepair(given, tally, json, "put back", "files are not put back.");
+    }
+
+    private static Dictionary<string, string> Recognised(ParseResult given)
+    {
+        Dictionary<string, string> keys = [];
+        foreach (var pair in given.GetValue(s_take) ?? [])
+        {
+            if (pair.ToLowerInvariant().Split('=', StringSplitOptions.TrimEntries) is not [var id, var key] || !keys.TryAdd(id, key))
+                throw new RefusalException($"{s_take.Name} is '{pair}'; give ID=KEY, once for each file.");
+        }
+
+        return keys;
     }
 
     private static int ToldOfRepair(ParseResult given, FileTally tally, JsonObject json, string done, string ofSkipped)
@@ -75,7 +100,7 @@ internal static class FileRepairVerbs
         if (ids.Count > 1 && ids.Contains(FilePutBack.All)) throw new RefusalException($"give ids or {FilePutBack.All}, not both.");
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = new FileTally();
-        var giveUp = new FileGiveUp(contents, tally);
+        var giveUp = new FileGiveUp(contents, tally) { DespiteSameLength = given.GetValue(s_despiteLength) };
         tally.Begin("looking for lost files");
         await new LongWork(given, tally, Resume) { HasBegun = () => tally.Files > 0 }.RunAsync(async stop =>
         {

@@ -62,9 +62,10 @@ internal static class FilesVerb
     private static async Task<int> ForgetAsync(ParseResult given, FileContents contents, CancellationToken cancel)
     {
         var name = given.GetRequiredValue(s_store).Trim();
-        var use = (await new FileInventory(contents).UseAsync().ConfigureAwait(false))
-            .Find(store => store.Store != DatabaseFileStore.Called && store.Store.Equals(name, StringComparison.OrdinalIgnoreCase))
-            ?? throw new RefusalException($"no store outside the database is called '{name}' and has files. See: actorcluster files");
+        var marked = (await contents.Stores.MarkedAsync().ConfigureAwait(false)).Select(store => new StoreUse(store, 0, 0, 0, 0));
+        var use = (await new FileInventory(contents).UseAsync().ConfigureAwait(false)).Concat(marked)
+            .FirstOrDefault(used => used.Store != DatabaseFileStore.Called && used.Store.Equals(name, StringComparison.OrdinalIgnoreCase))
+            ?? throw new RefusalException($"no store outside the database is called '{name}'. See: actorcluster files");
         var fault = await FaultOfAsync(contents, use.Store).ConfigureAwait(false);
         if (!given.GetValue(Yes))
         {

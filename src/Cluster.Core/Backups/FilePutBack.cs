@@ -28,6 +28,9 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     /// <summary>Files without a hash that it replaces if they differ, although the damage may be the backup's.</summary>
     public IReadOnlySet<string> Replaceable { get; init; } = new HashSet<string>();
 
+    /// <inheritdoc cref="SpareCopies.Recognised" />
+    public IReadOnlyDictionary<string, string> Recognised { get; init; } = new Dictionary<string, string>();
+
     private string NoCopy => IsRestore ? "This backup has no sound copy." : "No backup has a sound copy.";
 
     private List<StoredFile> StillLost => [.. _lost.Values.Select(lost => lost.File)];
@@ -43,7 +46,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         // The plain copies come first: they have a hash of their own, and need no program of PostgreSQL.
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromFolderAsync(backup, cancel).ConfigureAwait(false);
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromDatabaseAsync(backup, cancel).ConfigureAwait(false);
-        var spares = new SpareCopies(contents) { HashOf = _known.Of };
+        var spares = new SpareCopies(contents) { HashOf = _known.Of, Recognised = Recognised };
         await FromStoresAsync(spares, cancel).ConfigureAwait(false);
         foreach (var (file, why) in _lost.Values) tally.Skip($"{why} {spares.DoubtAbout(file)}".TrimEnd());
     }
@@ -79,6 +82,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
 
     private async Task SkipIrreplaceableAsync()
     {
+        foreach (var id in Recognised.Keys.Where(id => !_lost.ContainsKey(id))) tally.Skip($"The file '{id}' is not lost, or is deleted.");
         foreach (var id in Replaceable.Select(id => id.ToLowerInvariant()).Where(id => id != All && !_lost.ContainsKey(id)))
         {
             if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file)

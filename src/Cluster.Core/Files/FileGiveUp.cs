@@ -10,12 +10,15 @@ internal sealed class FileGiveUp(FileContents contents, FileTally tally)
     /// <summary>How many files <see cref="ChooseAsync"/> has found.</summary>
     public int Count => _lost.Count;
 
+    /// <inheritdoc cref="SpareCopies.DespiteSameLength" />
+    public bool DespiteSameLength { get; init; }
+
     /// <summary>Returns why one of the files may still be saved, so that none must be deleted; else null.</summary>
     /// <param name="ids">Null for those whose loss the database itself shows, since the tool may have an old copy of a store.</param>
     /// <param name="cancel">Ends it.</param>
     public async Task<string?> ChooseAsync(List<string>? ids, CancellationToken cancel)
     {
-        var (inventory, spares) = (new FileInventory(contents), new SpareCopies(contents));
+        var (inventory, spares) = (new FileInventory(contents), new SpareCopies(contents) { DespiteSameLength = DespiteSameLength });
         foreach (var id in ids ?? await inventory.WithoutContentAsync().ToListAsync(cancel).ConfigureAwait(false))
         {
             if (await inventory.FindAsync(id).ConfigureAwait(false) is not { } file)

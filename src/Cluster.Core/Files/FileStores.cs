@@ -69,13 +69,32 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     /// <summary>Whether no setting can give this process that store.</summary>
     public bool IsOutOfReach(string name) => !owners.IsNode && IsOfApplication(name);
 
+    /// <summary>The names of those that the cluster has used, and has not forgotten.</summary>
+    public async Task<List<string>> MarkedAsync() =>
+        (await tables.ReadAsync($"SELECT store FROM {tables.Markers}", row => row.GetString(0)).ConfigureAwait(false))
+        .FindAll(PlainName.Is);
+
+    /// <summary>Why one of those that can be listed is not there to search, like an empty mount point; null if all are.</summary>
+    public async Task<string?> WhyOneIsLackingAsync()
+    {
+        try
+        {
+            foreach (var name in (await MarkedAsync().ConfigureAwait(false)).Where(name => !IsOfApplication(name)))
+                await ((GuardedFileStore)Recorded(name)).ProbeAsync().ConfigureAwait(false);
+            return null;
+        }
+        catch (HostException cause) when (cause.FileStore is not null)
+        {
+            return cause.Message;
+        }
+    }
+
     /// <summary>After an adoption, retires the former database in each store. Returns why not, for some.</summary>
     public async Task<(List<string> Faults, bool HasGivenStoreFailed)> InheritAsync()
     {
         List<string> faults = [];
         var hasFailed = false;
-        var marked = await tables.ReadAsync($"SELECT store FROM {tables.Markers}", row => row.GetString(0)).ConfigureAwait(false);
-        foreach (var name in marked.Where(PlainName.Is).Union(_others.Keys))
+        foreach (var name in (await MarkedAsync().ConfigureAwait(false)).Union(_others.Keys))
         {
             if (IsOutOfReach(name))
             {

@@ -12,9 +12,12 @@ internal sealed class HashingStream(Stream source, PieceChecksums? checksums = n
     /// <summary>Of the bytes so far.</summary>
     public string Sha256 => Convert.ToHexStringLower(_hash.GetCurrentHash());
 
+    public long BytesRead { get; private set; }
+
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         var read = await source.ReadAsync(buffer, cancellationToken).ConfigureAwait(false);
+        BytesRead += read;
         _hash.AppendData(buffer.Span[..read]);
         checksums?.Append(buffer.Span[..read]);
         return read;

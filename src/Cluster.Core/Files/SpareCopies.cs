@@ -18,8 +18,14 @@ internal sealed class SpareCopies(FileContents contents)
     /// <summary>What a file should be; null if only its length is known.</summary>
     public Func<StoredFile, string?> HashOf { get; init; } = static file => file.HasHash ? file.Sha256 : null;
 
+    /// <summary>For files without a hash, by their ids: the key of the unknown object that the operator has recognised.</summary>
+    public IReadOnlyDictionary<string, string> Recognised { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The operator has found that no other unknown object is such a file.</summary>
+    public bool DespiteSameLength { get; init; }
+
     /// <summary>Why a file for which nothing was found may still have a sound copy; null if it has none.</summary>
-    public string? DoubtAbout(StoredFile file) => _doubts.GetValueOrDefault(file.Id) ?? (HashOf(file) is null ? null : _doubtOfUnknown);
+    public string? DoubtAbout(StoredFile file) => _doubts.GetValueOrDefault(file.Id) ?? _doubtOfUnknown;
 
     /// <summary>The newest former copy that opens, which is not read first.</summary>
     public async Task<DownloadStream?> OpenFormerAsync(StoredFile file, long offset, long length, CancellationToken cancel)
@@ -58,13 +64,14 @@ internal sealed class SpareCopies(FileContents contents)
         await FindFormerAsync(file, cancel).ConfigureAwait(false) is { } former
         && await TryReadAsync(former, read, cancel).ConfigureAwait(false);
 
-    /// <summary>The objects without a row that have the hash of one of these files, as after <c>forget</c> or a restore.</summary>
+    /// <summary>The objects without a row that are one of these files, as after <c>forget</c> or a restore.</summary>
+    /// <remarks>One that has the length of a file without a hash is only a doubt, unless it is <see cref="Recognised"/>.</remarks>
     public async IAsyncEnumerable<SpareCopy> FindUnknownAsync(
-        IEnumerable<StoredFile> files, [EnumeratorCancellation] CancellationToken cancel)
+        IReadOnlyList<StoredFile> files, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var wanted = files.Where(file => HashOf(file) is not null).ToList();
-        if (wanted.Count == 0) yield break;
-        var (byHash, longest) = (wanted.ToLookup(HashOf), wanted.Max(file => file.Bytes));
+        if (files.Count == 0) yield break;
+        var (byLength, longest) = (files.ToLookup(file => file.Bytes), files.Max(file => file.Bytes));
+        if (await contents.Stores.WhyOneIsLackingAsync().ConfigureAwait(false) is { } why) NotSearched(why);
         foreach (var store in contents.Stores.Others)
         {
             Dictionary<string, SpareCopy> found = [];
@@ -72,18 +79,24 @@ internal sealed class SpareCopies(FileContents contents)
             {
                 await foreach (var key in contents.Strays.WithoutRowAsync(store, cancel).ConfigureAwait(false))
                 {
-                    var same = byHash[await HashOfUnknownAsync(store, key, longest, cancel).ConfigureAwait(false)];
-                    foreach (var file in same) found.TryAdd(file.Id, new(file, store.Name, key));
-                    if (found.Count == wanted.Count) break;
+                    if (await ReadUnknownAsync(store, key, longest + 1, cancel).ConfigureAwait(false) is not var (hash, bytes)) continue;
+                    foreach (var copy in byLength[bytes].Select(file => new SpareCopy(file, store.Name, key)))
+                    {
+                        if (Is(copy, hash)) found.TryAdd(copy.File.Id, copy);
+                    }
+
+                    if (found.Count == files.Count) break;
                 }
             }
             catch (HostException cause) when (cause.FileStore is not null)
             {
-                _doubtOfUnknown ??= $"Unknown objects were not searched for it: {cause.Message}";
+                NotSearched(cause.Message);
             }
 
             foreach (var copy in found.Values) yield return copy;
         }
+
+        void NotSearched(string cause) => _doubtOfUnknown ??= $"Unknown objects were not searched for it: {cause}";
     }
 
     /// <summary>The hashes of the objects without a row that can be read.</summary>
@@ -99,7 +112,7 @@ internal sealed class SpareCopies(FileContents contents)
             await store.ProbeAsync().ConfigureAwait(false);
             await foreach (var key in contents.Strays.WithoutRowAsync(store, cancel).ConfigureAwait(false))
             {
-                if (await HashOfUnknownAsync(store, key, longest[0], cancel).ConfigureAwait(false) is { } hash) hashes.Add(hash);
+                if (await ReadUnknownAsync(store, key, longest[0], cancel).ConfigureAwait(false) is var (hash, _)) hashes.Add(hash);
             }
         }
 
@@ -154,8 +167,22 @@ internal sealed class SpareCopies(FileContents contents)
         return [.. objects.OrderBy(found => found.IsPending).Select(found => found.Copy)];
     }
 
-    /// <summary>Of its first bytes, up to that length. Null for an object that is gone or cannot be read.</summary>
-    private async Task<string?> HashOfUnknownAsync(GuardedFileStore store, string key, long length, CancellationToken cancel)
+    /// <summary>Whether an unknown object that has a file's length is that file.</summary>
+    private bool Is(SpareCopy copy, string hash)
+    {
+        var id = copy.File.Id;
+        if (HashOf(copy.File) is { } wanted) return hash == wanted;
+        if (Recognised.GetValueOrDefault(id) == copy.Key) return true;
+        if (DespiteSameLength) return false;
+        _doubts.TryAdd(
+            id, $"It has no hash, and the unknown object {copy.Key} in the store '{copy.Store}' has its length. Look at that. "
+            + $"If it is the file, run put-back with --take {id}={copy.Key}. If none is, give-up needs --despite-same-length.");
+        return false;
+    }
+
+    /// <summary>Reads at most that length. Null for an object that is gone or cannot be read.</summary>
+    private async Task<(string Sha256, long Bytes)?> ReadUnknownAsync(
+        GuardedFileStore store, string key, long length, CancellationToken cancel)
     {
         try
         {
@@ -164,7 +191,7 @@ internal sealed class SpareCopies(FileContents contents)
             await using var hashed = new HashingStream(content);
             await using var part = new DownloadStream(hashed, length, store.Name) { MayEndEarly = true };
             await part.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel).ConfigureAwait(false);
-            return hashed.Sha256;
+            return (hashed.Sha256, hashed.BytesRead);
         }
         catch (Exception cause) when (cause is DownloadException or HostException { IsOfOneObject: true })
         {

@@ -153,6 +153,57 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_file_without_a_hash_is_not_given_up_while_an_unknown_object_has_its_length(bool isThatFile)
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        var key = Path.GetFileName(OnlyObject);
+        await site.SendAsync(6);
+        var longer = Objects.Select(Path.GetFileName).Single(other => other != key);
+        await site.AskAsync($"DELETE FROM ac_file_hash WHERE file = '{file.Id}'");
+        await site.RunAsync("files", "forget", "folder", "--yes");
+        await site.SendAsync(7); // The node marks the store again.
+
+        await site.ExpectToolAsync(["files", "put-back", "--take", $"{file.Id}={longer}"], 1, $"--take {file.Id}={key}");
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, key);
+
+        if (isThatFile)
+        {
+            await site.ExpectToolAsync(["files", "put-back", "--take", "typo"], ExitCodes.Refused, "ID=KEY");
+            await site.ExpectToolAsync(["files", "put-back", "--take", $" {file.Id.ToUpperInvariant()} = {key}"], 0, "put back: 1 files");
+            await site.ExpectAsync(file.Id, 5);
+            await site.ExpectToolAsync(["files", "put-back", "--take", $"{file.Id}={key}"], 1, "is not lost");
+        }
+        else
+        {
+            await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes", "--despite-same-length"], 0, "given up: 1 files");
+        }
+    }
+
+    [Fact]
+    public async Task A_file_is_not_given_up_until_a_store_that_the_tool_lacks_is_forgotten()
+    {
+        FileStoreOptions options = null!;
+        var site = await NewSite("database", given => options = given).StartAsync();
+        await site.MarkedAsync();
+        var file = await site.SendAsync(5);
+        await site.Node.StopAsync();
+        await site.AskAsync("DELETE FROM ac_file_part");
+        Directory.Move(Share, $"{Share} away");
+        Directory.CreateDirectory(Share);
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "not mounted");
+        options.Folder = "";
+
+        await site.ExpectToolAsync(["files", "put-back"], 1, "'folder' is not configured");
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "files forget folder");
+
+        await site.RunAsync("files", "forget", "folder", "--yes");
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], 0, "given up: 1 files");
+    }
+
     [Fact]
     public async Task An_unknown_object_is_not_pruned_while_it_is_the_sound_copy_of_a_damaged_file()
     {
