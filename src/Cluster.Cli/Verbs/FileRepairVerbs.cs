@@ -12,8 +12,8 @@ internal static class FileRepairVerbs
     private static readonly Option<bool> s_despiteEarlier =
         new("--despite-earlier-use") { Description = "Prunes although the store had objects before this database used it." };
     private static readonly Option<bool> s_despiteLost = new("--despite-lost-files") { Description = "Prunes although files are lost." };
-    private static readonly Option<bool> s_despiteLength =
-        new("--despite-same-length") { Description = "Gives up a file from before 0.4.0 although an unknown object has its length." };
+    private static readonly Option<bool> s_despiteDoubts =
+        new("--despite-doubts") { Description = "Gives up files although the tool cannot rule out that they have a sound copy." };
     private static readonly Option<string[]> s_replaceChanged = new("--replace-changed")
     {
         Description = $"Also replaces this file from before 0.4.0, which differs from its backup; or {FilePutBack.All}. May be repeated.",
@@ -46,7 +46,7 @@ internal static class FileRepairVerbs
         With(
             new("give-up", "Deletes files that stay lost or damaged, and leaves their messages.")
             {
-                s_ids, Yes, s_despiteLength, SameStore,
+                s_ids, Yes, s_despiteDoubts, SameStore,
             },
             GiveUpAsync, given => given.GetValue(Yes) ? $"give-up {string.Join(' ', given.GetRequiredValue(s_ids).Take(10))}" : null),
         With(
@@ -100,7 +100,7 @@ internal static class FileRepairVerbs
         if (ids.Count > 1 && ids.Contains(FilePutBack.All)) throw new RefusalException($"give ids or {FilePutBack.All}, not both.");
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = new FileTally();
-        var giveUp = new FileGiveUp(contents, tally) { DespiteSameLength = given.GetValue(s_despiteLength) };
+        var giveUp = new FileGiveUp(contents, tally) { DespiteDoubts = given.GetValue(s_despiteDoubts) };
         tally.Begin("looking for lost files");
         await new LongWork(given, tally, Resume) { HasBegun = () => tally.Files > 0 }.RunAsync(async stop =>
         {

@@ -54,12 +54,25 @@ internal static class BackupPruning
         {
             if (old.Manifest.LostEvents < fewestLost) spared.Add(new(old.Folder, "it may have events that all newer backups have lost"));
             else if (needed > 0) spared.Add(new(old.Folder, $"no newer backup has {needed:N0} of its files"));
-            else if (old.IsHeld()) spared.Add(new(old.Folder, "a restore reads it", IsOnlyHeld: true));
-            else BackupShelf.Delete(old);
+            else if (!DeleteUnlessHeld(old)) spared.Add(new(old.Folder, "a restore reads it", IsOnlyHeld: true));
             fewestLost = Math.Min(fewestLost, old.Manifest.LostEvents);
         }
 
         return spared;
+    }
+
+    private static bool DeleteUnlessHeld(Backup old)
+    {
+        try
+        {
+            if (old.IsHeld()) return false;
+            BackupShelf.Delete(old);
+            return true;
+        }
+        catch (IOException cause) when (cause is DirectoryNotFoundException or FileNotFoundException && !Directory.Exists(old.Folder))
+        {
+            return true; // Another run has pruned it.
+        }
     }
 
     private static async Task<List<BackupWorth>> WorthOfAsync(List<Backup> others, Backup made, StoreAddress store)

@@ -76,6 +76,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             await contents.Places.RecordAsync(target.Name).ConfigureAwait(false);
             await CopyAsync(target, tally, cancel).ConfigureAwait(false);
             await DetachFromOriginalAsync(target, tally, cancel).ConfigureAwait(false);
+            if (tally.Skipped > 0 && target is GuardedFileStore) await contents.Places.RecordLeftFilesAsync().ConfigureAwait(false);
         }
 
         await contents.Owners.UnsealAsync().ConfigureAwait(false);

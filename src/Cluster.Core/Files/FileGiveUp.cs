@@ -10,15 +10,15 @@ internal sealed class FileGiveUp(FileContents contents, FileTally tally)
     /// <summary>How many files <see cref="ChooseAsync"/> has found.</summary>
     public int Count => _lost.Count;
 
-    /// <inheritdoc cref="SpareCopies.DespiteSameLength" />
-    public bool DespiteSameLength { get; init; }
+    /// <summary>Only a copy that is found sound saves a file.</summary>
+    public bool DespiteDoubts { get; init; }
 
     /// <summary>Returns why one of the files may still be saved, so that none must be deleted; else null.</summary>
     /// <param name="ids">Null for those whose loss the database itself shows, since the tool may have an old copy of a store.</param>
     /// <param name="cancel">Ends it.</param>
     public async Task<string?> ChooseAsync(List<string>? ids, CancellationToken cancel)
     {
-        var (inventory, spares) = (new FileInventory(contents), new SpareCopies(contents) { DespiteSameLength = DespiteSameLength });
+        var (inventory, spares) = (new FileInventory(contents), new SpareCopies(contents));
         foreach (var id in ids ?? await inventory.WithoutContentAsync().ToListAsync(cancel).ConfigureAwait(false))
         {
             if (await inventory.FindAsync(id).ConfigureAwait(false) is not { } file)
@@ -31,8 +31,9 @@ internal sealed class FileGiveUp(FileContents contents, FileTally tally)
 
         if (await spares.FindUnknownAsync(_lost, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false) is { } unknown)
             return Saved(unknown);
-        return _lost.Find(file => spares.DoubtAbout(file) is not null) is { } doubtful
-            ? $"The file {doubtful.Id} may have a sound copy. {spares.DoubtAbout(doubtful)}"
+        return !DespiteDoubts && _lost.FindAll(file => spares.DoubtAbout(file) is not null) is [var first, ..] doubtful
+            ? $"{doubtful.Count:N0} files may have a sound copy, such as {first.Id}. {spares.DoubtAbout(first)} "
+                + "Only if you have ruled that out for each of them, add --despite-doubts."
             : null;
     }
 

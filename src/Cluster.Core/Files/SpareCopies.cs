@@ -14,6 +14,7 @@ internal sealed class SpareCopies(FileContents contents)
 {
     private readonly Dictionary<string, string> _doubts = [];
     private string? _doubtOfUnknown;
+    private string? _doubtOfRestore;
 
     /// <summary>What a file should be; null if only its length is known.</summary>
     public Func<StoredFile, string?> HashOf { get; init; } = static file => file.HasHash ? file.Sha256 : null;
@@ -21,11 +22,10 @@ internal sealed class SpareCopies(FileContents contents)
     /// <summary>For files without a hash, by their ids: the key of the unknown object that the operator has recognised.</summary>
     public IReadOnlyDictionary<string, string> Recognised { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>The operator has found that no other unknown object is such a file.</summary>
-    public bool DespiteSameLength { get; init; }
-
     /// <summary>Why a file for which nothing was found may still have a sound copy; null if it has none.</summary>
-    public string? DoubtAbout(StoredFile file) => _doubts.GetValueOrDefault(file.Id) ?? _doubtOfUnknown;
+    public string? DoubtAbout(StoredFile file) =>
+        ((string?[])[_doubts.GetValueOrDefault(file.Id), _doubtOfUnknown, file.Store == DatabaseFileStore.Called ? _doubtOfRestore : null])
+        .OfType<string>().ToList() is [_, ..] doubts ? string.Join(' ', doubts) : null;
 
     /// <summary>The newest former copy that opens, which is not read first.</summary>
     public async Task<DownloadStream?> OpenFormerAsync(StoredFile file, long offset, long length, CancellationToken cancel)
@@ -72,6 +72,7 @@ internal sealed class SpareCopies(FileContents contents)
         if (files.Count == 0) yield break;
         var (byLength, longest) = (files.ToLookup(file => file.Bytes), files.Max(file => file.Bytes));
         if (await contents.Stores.WhyOneIsLackingAsync().ConfigureAwait(false) is { } why) NotSearched(why);
+        if (await contents.Places.HasLeftFilesAsync().ConfigureAwait(false)) _doubtOfRestore = StorePlaces.LeftFilesAdvice;
         foreach (var store in contents.Stores.Others)
         {
             Dictionary<string, SpareCopy> found = [];
@@ -173,10 +174,9 @@ internal sealed class SpareCopies(FileContents contents)
         var id = copy.File.Id;
         if (HashOf(copy.File) is { } wanted) return hash == wanted;
         if (Recognised.GetValueOrDefault(id) == copy.Key) return true;
-        if (DespiteSameLength) return false;
         _doubts.TryAdd(
             id, $"It has no hash, and the unknown object {copy.Key} in the store '{copy.Store}' has its length. Look at that. "
-            + $"If it is the file, run put-back with --take {id}={copy.Key}. If none is, give-up needs --despite-same-length.");
+            + $"If it is the file, run put-back with --take {id}={copy.Key}.");
         return false;
     }
 

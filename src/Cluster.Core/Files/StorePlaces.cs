@@ -6,8 +6,13 @@ namespace ActorCluster.Files;
 /// </summary>
 internal sealed class StorePlaces(FileTables tables, FileStores stores)
 {
+    public const string LeftFilesAdvice = "The folder or prefix from before the restore may have files that the backup lacked. "
+        + "To get them, copy its objects, without marker-*, into the present store, and run put-back.";
+
     /// <summary>Ends the name of a row of <see cref="FileTables.Markers"/>. No store's name has a space.</summary>
     private const string RowEnding = " place";
+
+    private const string LeftFilesRow = "restore left files";
 
     /// <summary>For a node that has found the store's marker, and a restore that has marked it.</summary>
     public async Task RecordAsync(string store)
@@ -17,6 +22,12 @@ internal sealed class StorePlaces(FileTables tables, FileStores stores)
             $"INSERT INTO {tables.Markers}(store, marker) VALUES(@row, @place) ON CONFLICT (store) DO UPDATE SET marker = @place",
             ("row", store + RowEnding), ("place", place)).ConfigureAwait(false);
     }
+
+    /// <summary>For a restore that lacks files, and whose store may have taken the name of the one that has them.</summary>
+    public Task RecordLeftFilesAsync() =>
+        tables.WriteAsync($"INSERT INTO {tables.Markers}(store, marker) VALUES('{LeftFilesRow}', '') ON CONFLICT DO NOTHING");
+
+    public async Task<bool> HasLeftFilesAsync() => (await RowsAsync().ConfigureAwait(false)).ContainsKey(LeftFilesRow);
 
     /// <summary>A store that the cluster has never used has none.</summary>
     public async Task<List<PlaceDoubt>> DoubtsAsync()

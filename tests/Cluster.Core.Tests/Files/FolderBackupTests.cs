@@ -249,6 +249,27 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     }
 
     [Fact]
+    public async Task A_backup_that_another_run_prunes_at_the_same_moment_is_no_failure()
+    {
+        var site = await NewSite().StartAsync();
+        var old = await site.BackUpAsync();
+
+        await Task.Run(() =>
+        {
+            FaultPoints.Inject(PruneFirst);
+            return site.RunAsync("backup", site.Backups, "--keep", "1");
+        });
+
+        Assert.NotEqual(old, Directory.GetDirectories(site.Backups).Single());
+
+        Exception? PruneFirst(FaultPoint point)
+        {
+            if (point.Action == "rename" && point.Subject == old) Directory.Delete(old, recursive: true);
+            return null;
+        }
+    }
+
+    [Fact]
     public async Task The_tool_says_that_earlier_backups_have_vanished()
     {
         var site = await NewSite().StartAsync();

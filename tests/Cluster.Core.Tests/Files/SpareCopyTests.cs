@@ -179,7 +179,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         }
         else
         {
-            await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes", "--despite-same-length"], 0, "given up: 1 files");
+            await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes", "--despite-doubts"], 0, "given up: 1 files");
         }
     }
 
@@ -202,6 +202,27 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
 
         await site.RunAsync("files", "forget", "folder", "--yes");
         await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], 0, "given up: 1 files");
+    }
+
+    [Fact]
+    public async Task A_file_that_a_restore_lacked_is_not_given_up_while_the_original_store_may_have_it()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        var backup = await site.BackUpAsync();
+        File.Delete(Path.Combine(backup, "files", file.Id));
+        FileStoreOptions options = null!;
+        var restored = NewSite(change: given => Elsewhere(options = given));
+        await restored.ExpectToolAsync(["restore", backup], 1, file.Id);
+
+        await restored.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "before the restore", "--despite-doubts");
+        await restored.ExpectToolAsync(["files", "put-back"], 1, "before the restore");
+
+        var copy = Path.Combine(options.Folder, Path.GetRelativePath(Share, OnlyObject));
+        Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+        File.Copy(OnlyObject, copy);
+        await restored.ExpectToolAsync(["files", "give-up", file.Id, "--yes", "--despite-doubts"], ExitCodes.Refused, "has a sound copy");
+        await restored.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
     }
 
     [Fact]
