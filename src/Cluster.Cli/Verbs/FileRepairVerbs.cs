@@ -88,9 +88,9 @@ internal static class FileRepairVerbs
     private static async Task<List<Backup>> BackupsInAsync(ParseResult given, string folder)
     {
         if (File.Exists(Path.Combine(folder, Manifest.Name)) || Manifest.IsDenied(folder)) return [Backup.At(folder)];
-        var shelf = new BackupShelf(folder);
-        foreach (var warning in shelf.Warnings) await NoteAsync(given, warning).ConfigureAwait(false);
-        return shelf.All.ToList() is [_, ..] backups ? backups : throw new RefusalException(
+        var search = new BackupSearch(folder);
+        foreach (var skipped in search.Skipped) await NoteAsync(given, skipped).ConfigureAwait(false);
+        return search.Found is [_, ..] backups ? backups : throw new RefusalException(
             $"{folder} has no backup. Name one backup or the folder that has all, or name none to search only the stores.");
     }
 

@@ -53,7 +53,7 @@ internal sealed class BackupShelf(string folder)
     {
         for (var above = new DirectoryInfo(folder); above is not null; above = above.Parent)
         {
-            if (TimeOf(above.Name, "") is not null && File.Exists(Path.Combine(above.FullName, Manifest.Name)))
+            if (HasNameOfBackup(above.Name) && File.Exists(Path.Combine(above.FullName, Manifest.Name)))
                 throw new BackupException($"{above.FullName} is itself a backup, and is pruned with all in it. Name the folder above it.");
         }
 
@@ -91,24 +91,14 @@ internal sealed class BackupShelf(string folder)
         Disk.DeleteFolder(backup.Folder + Pruned);
     }
 
-    /// <summary>Why a folder that has a backup's name and content cannot be read; null if it can.</summary>
-    private static string? FaultOf(string path)
-    {
-        try
-        {
-            Open(path);
-            return null;
-        }
-        catch (BackupException cause)
-        {
-            return Manifest.IsDenied(path) || File.Exists(Path.Combine(path, Manifest.Name))
-                ? $"A backup is neither used nor pruned. {cause.Message}"
-                : null;
-        }
-    }
+    public static bool HasNameOfBackup(string path) => TimeOf(Path.GetFileName(path), "") is not null;
+
+    /// <summary>Whether it is called as one that is being made or deleted.</summary>
+    public static bool IsRemnant(string path) =>
+        (TimeOf(Path.GetFileName(path), UnfinishedBackup.Ending) ?? TimeOf(Path.GetFileName(path), Pruned)) is not null;
 
     /// <exception cref="BackupException">Its manifest or a list of its files cannot be read.</exception>
-    private static Backup Open(string path)
+    public static Backup Open(string path)
     {
         var backup = Backup.At(path);
         try
@@ -123,6 +113,22 @@ internal sealed class BackupShelf(string folder)
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
             throw new BackupException(cause.Message);
+        }
+    }
+
+    /// <summary>Why a folder that has a backup's name and content cannot be read; null if it can.</summary>
+    private static string? FaultOf(string path)
+    {
+        try
+        {
+            Open(path);
+            return null;
+        }
+        catch (BackupException cause)
+        {
+            return Manifest.IsDenied(path) || File.Exists(Path.Combine(path, Manifest.Name))
+                ? $"A backup is neither used nor pruned. {cause.Message}"
+                : null;
         }
     }
 

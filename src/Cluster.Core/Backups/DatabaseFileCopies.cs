@@ -12,6 +12,9 @@ internal sealed class DatabaseFileCopies(Backup backup)
     /// <summary>A dump has its rows in any order, so they are sorted in a temporary file. Only a single file exceeds this.</summary>
     private const long StagedBytesMax = 1L << 30;
 
+    /// <summary>Whether <see cref="AmongAsync"/> has needed the copy, and found it missing or damaged.</summary>
+    public bool HasChanged { get; private set; }
+
     /// <summary>Those of these files that it has; none if the copy has changed.</summary>
     /// <remarks>A copy that differs from what is <paramref name="known"/> does not count.</remarks>
     /// <exception cref="BackupException">The copy cannot be read.</exception>
@@ -21,8 +24,9 @@ internal sealed class DatabaseFileCopies(Backup backup)
         var listed = DatabaseFileList.LinesOf(backup)?.ToDictionary();
         var byDoubt = files.Where(file => HashOf(file) is { } hash && (hash == DatabaseFileList.Unchecked || known.Accepts(file, hash)))
             .ToLookup(file => HashOf(file) == DatabaseFileList.Unchecked);
-        if (byDoubt.Count == 0 || !await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false))
-            return [];
+        if (byDoubt.Count == 0) return [];
+        HasChanged = !await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false);
+        if (HasChanged) return [];
         var found = byDoubt.Contains(true) ? await SearchAsync([.. byDoubt[true]], known, cancel).ConfigureAwait(false) : [];
         return [.. byDoubt[false], .. found];
 

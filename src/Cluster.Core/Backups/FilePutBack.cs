@@ -112,6 +112,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     {
         var copies = new DatabaseFileCopies(backup);
         var inside = await copies.AmongAsync(StillLost, _known, cancel).ConfigureAwait(false);
+        if (copies.HasChanged) tally.Note($"{backup.Copy} may have had a lost file, but is missing or has changed, and is not searched.");
         await foreach (var (file, content) in copies.ReadAsync(inside, cancel).ConfigureAwait(false))
             await PutBackAsync(file, content, cancel).ConfigureAwait(false);
     }

@@ -269,6 +269,26 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         }
     }
 
+    [Theory]
+    [InlineData("before-upgrade")]
+    [InlineData("monthly/2026/december")]
+    public async Task Put_back_finds_a_renamed_backup_and_names_those_that_it_cannot_search(string name)
+    {
+        var site = await NewSite("database").StartAsync();
+        var file = await site.SendAsync(5);
+        var (kept, bare, damaged) = (await site.BackUpAsync(), await site.BackUpAsync(), await site.BackUpAsync());
+        var renamed = Path.Combine(site.Backups, name);
+        Directory.CreateDirectory(Path.GetDirectoryName(renamed)!);
+        Directory.Move(kept, renamed);
+        File.Delete(Path.Combine(bare, Manifest.Name));
+        File.Delete(Path.Combine(damaged, "cluster.db"));
+        await site.AskAsync("DELETE FROM ac_file_part");
+
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files", $"{bare} is not searched", damaged);
+
+        await site.ExpectAsync(file.Id, 5);
+    }
+
     [Fact]
     public async Task The_tool_says_that_earlier_backups_have_vanished()
     {
