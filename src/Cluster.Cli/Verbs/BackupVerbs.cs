@@ -12,8 +12,8 @@ namespace ActorCluster.Cli.Verbs;
 internal static class BackupVerbs
 {
     private const string Stale =
-        "This server is a standby that has replayed no commit lately, so its data may be older, and no backup was pruned. "
-        + "If nodes run, repair its replication.";
+        "The backup is of a standby that had replayed no commit lately, so its data may be much older than its time, and it displaces "
+        + "no other backup. If nodes ran then, check the replication.";
 
     private static readonly Argument<string> Shelf = new("FOLDER") { Description = "Gets a folder for each backup, called by its time." };
     private static readonly Argument<string> One = new("BACKUP") { Description = "The folder of one backup." };
@@ -66,7 +66,7 @@ internal static class BackupVerbs
 
                 if (made.Manifest.Files is not null) retired = await new FileInventory(files!).RetirementsAsync().ConfigureAwait(false);
                 tally.Begin($"deleting the backups before {made.Folder}, which is made");
-                if (given.GetValue(Keep) is { } count && !made.IsStale && retired.Count == 0)
+                if (given.GetValue(Keep) is { } count && !made.Manifest.IsStale && retired.Count == 0)
                     spared = await BackupPruning.KeepAsync(shelf, count, made, store).ConfigureAwait(false);
             }).ConfigureAwait(false);
 
@@ -79,7 +79,6 @@ internal static class BackupVerbs
             Notes =
             [
                 .. spared.Select(old => $"kept: {old.Folder}, because {old.Why}"),
-                .. made.IsStale ? (string[])[Stale] : [],
                 .. retired,
                 .. tally.Notes,
                 .. shelf.Warnings,
@@ -89,7 +88,7 @@ internal static class BackupVerbs
             ],
             IfIncomplete = $"The backup lacks these files. {FileInventory.PutBackAdvice}",
         });
-        return made.IsStale || retired.Count > 0 ? 1 : code;
+        return retired.Count > 0 ? 1 : code;
     }
 
     private static async Task<int> VerifyAsync(ParseResult given)
@@ -184,7 +183,7 @@ internal static class BackupVerbs
                 .ConfigureAwait(false);
     }
 
-    /// <returns>1 if files are missing, or events that an earlier backup has.</returns>
+    /// <returns>1 if files are missing, or events that an earlier backup or the primary has.</returns>
     private static int Told(ParseResult given, string what, Backup backup, Outcome outcome)
     {
         var leftOut = outcome.LeftOut;
@@ -197,7 +196,9 @@ internal static class BackupVerbs
         if (notAudited is not null) json["notAudited"] = notAudited;
         if (outcome.Tally.Skipped > 0) json["problems"] = Output.List(outcome.Tally.Problems);
         var older = backup.Manifest.LostEvents == 0 ? null : new BackupShelf(Path.Combine(backup.Folder, "..")).WithMoreEventsThan(backup);
-        IReadOnlyList<string> notes = backup.Manifest.LostEvents == 0 ? outcome.Notes : [.. outcome.Notes, backup.LostEventsNote(older)];
+        List<string> notes = [.. outcome.Notes];
+        if (backup.Manifest.LostEvents > 0) notes.Add(backup.LostEventsNote(older));
+        if (backup.Manifest.IsStale) notes.Add(Stale);
         if (backup.Manifest.LostEvents > 0) json["lostEvents"] = backup.Manifest.LostEvents;
         if (notes.Count > 0) json["notes"] = Output.List(notes);
         Output.Of(given).Show(json, people =>
@@ -214,7 +215,7 @@ internal static class BackupVerbs
             people.Problems(outcome.Tally);
             if (!outcome.IsComplete) people.Line(outcome.IfIncomplete);
         });
-        return outcome.IsComplete && older is null ? 0 : 1;
+        return outcome.IsComplete && older is null && !backup.Manifest.IsStale ? 0 : 1;
     }
 
     private static Command With(Command verb, Func<ParseResult, Task<int>> run)

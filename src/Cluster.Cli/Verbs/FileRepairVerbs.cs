@@ -12,8 +12,6 @@ internal static class FileRepairVerbs
     private static readonly Option<bool> s_despiteEarlier =
         new("--despite-earlier-use") { Description = "Prunes although the store had objects before this database used it." };
     private static readonly Option<bool> s_despiteLost = new("--despite-lost-files") { Description = "Prunes although files are lost." };
-    private static readonly Option<bool> s_despiteDoubts =
-        new("--despite-doubts") { Description = "Gives up files although the tool cannot rule out that they have a sound copy." };
     private static readonly Option<string[]> s_replaceChanged = new("--replace-changed")
     {
         Description = $"Also replaces this file from before 0.4.0, which differs from its backup; or {FilePutBack.All}. May be repeated.",
@@ -44,10 +42,7 @@ internal static class FileRepairVerbs
             },
             PutBackAsync, given => $"put-back {given.GetValue(s_backups)}".TrimEnd()),
         With(
-            new("give-up", "Deletes files that stay lost or damaged, and leaves their messages.")
-            {
-                s_ids, Yes, s_despiteDoubts, SameStore,
-            },
+            new("give-up", "Accepts that files stay lost or damaged, so that they are no fault any more.") { s_ids, Yes, SameStore },
             GiveUpAsync, given => given.GetValue(Yes) ? $"give-up {string.Join(' ', given.GetRequiredValue(s_ids).Take(10))}" : null),
         With(
             new("prune", "Deletes the objects that the database does not know.") { Yes, s_despiteLost, s_despiteEarlier, SameStore },
@@ -100,21 +95,22 @@ internal static class FileRepairVerbs
         if (ids.Count > 1 && ids.Contains(FilePutBack.All)) throw new RefusalException($"give ids or {FilePutBack.All}, not both.");
         await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = new FileTally();
-        var giveUp = new FileGiveUp(contents, tally) { DespiteDoubts = given.GetValue(s_despiteDoubts) };
+        var giveUp = new FileGiveUp(contents, tally);
         tally.Begin("looking for lost files");
         await new LongWork(given, tally, Resume) { HasBegun = () => tally.Files > 0 }.RunAsync(async stop =>
         {
             if (await giveUp.ChooseAsync(ids.Contains(FilePutBack.All) ? null : ids, stop).ConfigureAwait(false) is { } why)
                 throw new RefusalException(why);
-            if (given.GetValue(Yes)) await giveUp.RunAsync().ConfigureAwait(false);
+            if (given.GetValue(Yes)) await giveUp.RunAsync(stop).ConfigureAwait(false);
         }).ConfigureAwait(false);
         if (giveUp.Count > tally.Files)
         {
             throw new RefusalException(
-                $"{giveUp.Count:N0} files would be deleted for good, and put-back could not bring them back. If users can still "
-                + "download them, the tool has another store than the nodes. Confirm with --yes.");
+                $"{giveUp.Count:N0} files would no longer be reported as lost. Nothing is deleted, and put-back can still bring them back. "
+                + "Confirm with --yes.");
         }
 
+        if (tally.Files > 0) tally.Note("Make a new backup: earlier ones, and a node's warning about them, still count the loss.");
         return ToldOfRepair(given, tally, new JsonObject { ["givenUp"] = tally.Files }, "given up", "");
     }
 

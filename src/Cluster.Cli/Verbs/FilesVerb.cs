@@ -34,7 +34,9 @@ internal static class FilesVerb
     private static async Task<int> ShowAsync(ParseResult given, FileContents contents, CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);
-        var lost = await inventory.WithoutContentAsync().CountAsync(cancel).ConfigureAwait(false);
+        var lost = await inventory.WithoutContentAsync().CountAsync(file => !file.IsGivenUp, cancel).ConfigureAwait(false);
+        var givenUp = await (await inventory.GivenUpAsync().ConfigureAwait(false)).CountBy(file => file.Store)
+            .ToDictionaryAsync(cancellationToken: cancel).ConfigureAwait(false);
         var stores = Output.List((await inventory.UseAsync().ConfigureAwait(false)).Select(use => new JsonObject
         {
             ["store"] = use.Store,
@@ -43,6 +45,7 @@ internal static class FilesVerb
             ["borrowed"] = use.Borrowed,
             ["leftovers"] = use.Leftovers,
             ["lost"] = use.Store == DatabaseFileStore.Called && lost > 0 ? lost : null,
+            ["givenUp"] = givenUp.TryGetValue(use.Store, out var count) ? count : null,
         }));
         Output.Of(given).ShowTables(new JsonObject { ["stores"] = stores });
         return 0;
@@ -120,7 +123,8 @@ internal static class FilesVerb
         await new LongWork(given, tally, Resume).RunAsync(new FileMove(contents, target, tally).RunAsync).ConfigureAwait(false);
         var elsewhere = await new FileInventory(contents).NotInAsync(target).ConfigureAwait(false);
         var json = new JsonObject { ["moved"] = tally.Files, ["bytes"] = tally.Bytes, ["unread"] = tally.Skipped };
-        var later = await elsewhere.LongCountAsync(cancel).ConfigureAwait(false) - tally.Skipped - tally.Unreached;
+        var later = await elsewhere.LongCountAsync(file => file is not { IsGivenUp: true, Store: DatabaseFileStore.Called }, cancel)
+            .ConfigureAwait(false) - tally.Skipped - tally.Unreached;
         if (later > 0)
         {
             json["later"] = later;

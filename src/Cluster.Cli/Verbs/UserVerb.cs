@@ -34,7 +34,7 @@ internal static class UserVerb
                 people.Line(path);
                 if (missing == 0) return;
                 people.Line($"It lacks {missing:N0} lost, damaged or unreadable files. To see why, run: actorcluster check --contents");
-                people.Line("If this does not list a missing file, that one was given up.");
+                people.Line("That does not list the files that were given up.");
             });
             return missing == 0 ? 0 : 1;
         });

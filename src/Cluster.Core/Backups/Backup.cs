@@ -6,9 +6,6 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     /// <summary>Of one that has just been made: see <see cref="PostgresScope.OtherSchemasAsync"/>.</summary>
     public string? OtherSchemas { get; init; }
 
-    /// <summary>Of one that has just been made: see <see cref="PostgresScope.IsStaleAsync"/>.</summary>
-    public bool IsStale { get; init; }
-
     public bool IsPostgres => Manifest.Schema.Length > 0;
 
     public string Copy => Manifest.CopyIn(Folder, Manifest.Schema);
@@ -51,12 +48,19 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     /// <summary>Keeps it from being pruned, by a shared lock on its manifest.</summary>
     public IDisposable Hold() => File.OpenHandle(ManifestFile, share: FileShare.Read);
 
-    public bool IsHeld()
+    /// <summary>NFS gives an exclusive lock only to a handle that can write, and the runtime ignores that refusal.</summary>
+    public bool IsHeld() => IsLocked(FileAccess.Read) || IsLocked(FileAccess.ReadWrite);
+
+    private bool IsLocked(FileAccess access)
     {
         try
         {
-            File.OpenHandle(ManifestFile, share: FileShare.None).Dispose();
+            File.OpenHandle(ManifestFile, FileMode.Open, access, FileShare.None).Dispose();
             return false;
+        }
+        catch (UnauthorizedAccessException) when (access != FileAccess.Read)
+        {
+            return false; // A read-only manifest can still be deleted.
         }
         catch (IOException) when (IsThere)
         {

@@ -67,9 +67,9 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         var folder = new BackupFolder(store, options.Folder);
         if (_shelf.IsEmpty) _vanished ??= await folder.VanishedAsync(source.Db).ConfigureAwait(false);
 
-        // One of a clock that was far ahead must not put off all others, nor must one without the files that are wanted.
-        var last = present.FirstOrDefault(
-            backup => backup.Manifest.MadeAt <= now + LookEvery && (Files is null || !backup.Manifest.LeavesFilesOut));
+        // One of a clock that was far ahead must not put off all others, nor must a stale one, or one without the wanted files.
+        var last = present.FirstOrDefault(backup => backup.Manifest is { IsStale: false } manifest
+            && manifest.MadeAt <= now + LookEvery && (Files is null || !manifest.LeavesFilesOut));
         var wait = last is null ? TimeSpan.Zero : options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery;
         if (wait <= TimeSpan.Zero)
         {

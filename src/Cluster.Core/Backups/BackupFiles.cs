@@ -163,7 +163,7 @@ internal sealed class BackupFiles(string folder)
         if (isCopied && !Known.Accepts(file, hash))
         {
             // No node notices this of a file without a hash, so a former copy must not hide it.
-            tally.Skip(file.Damaged);
+            tally.Skip(file, file.Damaged);
             isCopied = false;
         }
         else if (problem is not null)
@@ -172,7 +172,7 @@ internal sealed class BackupFiles(string folder)
             if (await spares.TryReadFormerAsync(file, WriteAsync, cancel).ConfigureAwait(false))
                 tally.Note($"{problem} The backup has its copy from before a move. To repair the store, run: actorcluster files put-back");
             else
-                tally.Skip(problem);
+                tally.Skip(file, problem);
         }
 
         if (!isCopied)

@@ -45,7 +45,9 @@ internal static class BackupPruning
     public static async Task<List<SparedBackup>> KeepAsync(BackupShelf shelf, int count, Backup made, StoreAddress store)
     {
         // One with a later time, of a run that has overtaken this one or of a wrong clock, is neither counted nor deleted.
-        var others = shelf.Of(made.Manifest.Store, made.Manifest.Origin).Where(old => old.Manifest.MadeAt < made.Manifest.MadeAt).ToList();
+        // One of a stale standby counts as the oldest.
+        var others = shelf.Of(made.Manifest.Store, made.Manifest.Origin).Where(old => old.Manifest.MadeAt < made.Manifest.MadeAt)
+            .OrderBy(old => old.Manifest.IsStale).ToList();
         if (others.Count < count) return [];
         var needs = NeedsOf(await WorthOfAsync(others, made, store).ConfigureAwait(false), count - 1);
         var fewestLost = others.Take(count - 1).Append(made).Min(kept => kept.Manifest.LostEvents);

@@ -39,10 +39,10 @@ internal static class DatabaseFileList
         FileContents contents, FileHashes known, FileTally tally, CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);
-        await foreach (var file in inventory.BrokenAsync().ConfigureAwait(false))
+        await foreach (var file in inventory.BrokenAsync().Where(file => !file.IsGivenUp).ConfigureAwait(false))
             tally.Skip($"The database lacks a part of the file {file.Id}.");
-        await foreach (var id in inventory.WithoutContentAsync().ConfigureAwait(false))
-            tally.Skip($"The file {id} has no content in any store.");
+        await foreach (var file in inventory.WithoutContentAsync().Where(file => !file.IsGivenUp).ConfigureAwait(false))
+            tally.Skip($"The file {file.Id} has no content in any store.");
         Dictionary<string, string> sound = [];
         await foreach (var file in inventory.InsideDatabaseAsync().ConfigureAwait(false))
         {
@@ -50,7 +50,7 @@ internal static class DatabaseFileList
             var hash = await HashOfPiecesAsync(contents.Stores.Database, file, cancel).ConfigureAwait(false);
             if (hash is not null && known.Accepts(file, hash)) sound[file.Id] = hash;
             else if (await inventory.FindAsync(file.Id).ConfigureAwait(false) != file) continue; // It was deleted or moved.
-            else tally.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : file.Damaged);
+            else if (!file.IsGivenUp) tally.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : file.Damaged);
         }
 
         return sound;

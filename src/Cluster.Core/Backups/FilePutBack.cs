@@ -16,6 +16,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     public const string All = "all";
 
     private readonly Dictionary<string, (StoredFile File, string Why)> _lost = [];
+    private readonly HashSet<string> _accepted = [];
     private readonly Dictionary<string, IFileStore> _targets = [];
     private FileHashes _known = FileHashes.None;
 
@@ -31,7 +32,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     /// <inheritdoc cref="SpareCopies.Recognised" />
     public IReadOnlyDictionary<string, string> Recognised { get; init; } = new Dictionary<string, string>();
 
-    private string NoCopy => IsRestore ? "This backup has no sound copy." : "No backup has a sound copy.";
+    private string NoCopy => IsRestore ? "This backup has no sound copy." : "No backup that was searched has a sound copy.";
 
     private List<StoredFile> StillLost => [.. _lost.Values.Select(lost => lost.File)];
 
@@ -48,7 +49,12 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromDatabaseAsync(backup, cancel).ConfigureAwait(false);
         var spares = new SpareCopies(contents) { HashOf = _known.Of, Recognised = Recognised };
         await FromStoresAsync(spares, cancel).ConfigureAwait(false);
-        foreach (var (file, why) in _lost.Values) tally.Skip($"{why} {spares.DoubtAbout(file)}".TrimEnd());
+        foreach (var (file, why) in _lost.Values)
+        {
+            var problem = $"{why} {spares.DoubtAbout(file)}".TrimEnd();
+            if (!_accepted.Contains(file.Id) || Recognised.ContainsKey(file.Id)) tally.Skip(problem);
+            else if (!IsRestore) tally.Note($"Given up: {problem}");
+        }
     }
 
     private async Task FindLostAsync(CancellationToken cancel)
@@ -71,10 +77,13 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             : file.HasHash || _known.Of(file) is null ? contents.CompareAsync(file, cancel)
             : contents.TryReadAsync(file, 0, CompareWithBackupAsync, cancel);
         var problem = await check.ConfigureAwait(false);
+        if (file.IsAccepted(problem)) _accepted.Add(file.Id);
         if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
             _lost[file.Id] = (file, $"{problem ?? file.Damaged} {NoCopy}");
         else if (isChanged)
             tally.Skip($"{file.Damaged} If its download is damaged, add: --replace-changed {file.Id}");
+        else if (!IsRestore)
+            await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
 
         async Task CompareWithBackupAsync(Stream content) =>
             isChanged = !_known.Accepts(file, await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false));
@@ -100,6 +109,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
                 _lost[file.Id] = (file, problem);
+                if (IsRestore) _accepted.Remove(file.Id); // It was sound again when the backup was made.
                 continue;
             }
 
@@ -186,6 +196,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     private async Task CountAsync(StoredFile file)
     {
         _lost.Remove(file.Id);
+        await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
         if (await contents.IsWantedAsync(file.Id).ConfigureAwait(false)) tally.Count(file.Bytes);
     }
 }

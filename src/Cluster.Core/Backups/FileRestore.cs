@@ -169,9 +169,9 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
                 if (await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is { } former
                     && await spares.TryPutBackAsync(former, target, cancel).ConfigureAwait(false))
                 {
-                    tally.Count(file.Bytes);
+                    await CountAsync(file).ConfigureAwait(false);
                 }
-                else
+                else if (!file.IsGivenUp || copies.HashFor(file) is not null)
                 {
                     tally.Skip(problem);
                 }
@@ -181,7 +181,13 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
 
             await using var content = File.OpenRead(copies.PathOf(file.Id));
             await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
+            await CountAsync(file).ConfigureAwait(false);
+        }
+
+        Task CountAsync(StoredFile file)
+        {
             tally.Count(file.Bytes);
+            return FileGiveUp.UndoAsync(_tables, file);
         }
     }
 
@@ -195,8 +201,10 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         if (tally.Skipped == 0)
         {
             // An earlier run may have done this, and ended before it could say which files it had skipped.
-            foreach (var id in await new FileInventory(contents).WithoutContentAsync().ToListAsync(cancel).ConfigureAwait(false))
-                tally.Skip($"The backup lacks the file {id}.");
+            await foreach (var file in new FileInventory(contents).WithoutContentAsync().WithCancellation(cancel).ConfigureAwait(false))
+            {
+                if (!file.IsGivenUp) tally.Skip($"The backup lacks the file {file.Id}.");
+            }
         }
 
         var sql = _tables.Store.Sql;

@@ -46,6 +46,10 @@ internal sealed record Manifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasNoneOutside { get; init; }
 
+    /// <inheritdoc cref="PostgresScope.IsStaleAsync" />
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsStale { get; init; }
+
     /// <summary>Whether it was made without files, although some were outside the database.</summary>
     [JsonIgnore]
     public bool LeavesFilesOut => Format >= WithFileStores && Files is null && !HasNoneOutside;

@@ -86,12 +86,13 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
         {
             BrokenFiles = broken.Skipped,
             LostEvents = lostEvents,
+            IsStale = isStale,
             DatabaseFilesSha256 = listHash,
             HasNoneOutside = format > Manifest.First && hadNoneOutside && await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false),
         };
         if (files is not null && Tally.Skipped > 0)
             (await files.Places.DoubtsAsync().ConfigureAwait(false)).ForEach(doubt => Tally.Note(doubt.Text));
         Tally.AddSkipped(broken);
-        return new Backup(folder, manifest) { IsStale = isStale, OtherSchemas = otherSchemas };
+        return new Backup(folder, manifest) { OtherSchemas = otherSchemas };
     }
 }

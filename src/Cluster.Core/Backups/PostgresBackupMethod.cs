@@ -26,7 +26,7 @@ internal sealed class PostgresBackupMethod : BackupMethod
             "--format=custom", $"--schema={source.Address.Schema}", $"--snapshot={snapshot}", $"--file={file}",
             $"--lock-wait-timeout={LockWait}",
         ];
-        await PostgresTools.RunAsync("pg_dump", source, arguments, cancel).ConfigureAwait(false);
+        await PostgresTools.RunAsync(PostgresTools.For(source, "pg_dump"), source, arguments, cancel).ConfigureAwait(false);
         return await source.RowsAsync().ConfigureAwait(false);
     }
 
@@ -74,8 +74,9 @@ internal sealed class PostgresBackupMethod : BackupMethod
         await target.Db.RunAsync("COMMIT").ConfigureAwait(false);
         if (backup.IsPostgres && !isDumpLoaded)
         {
+            var program = backup.Manifest.PostgresVersion > 0 ? PostgresTools.For(target, "pg_restore") : "pg_restore";
             await PostgresTools.RunAsync(
-                "pg_restore", target, ["--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy], cancel)
+                program, target, ["--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy], cancel)
                 .ConfigureAwait(false);
         }
 

@@ -16,9 +16,9 @@ internal static partial class PostgresTools
     /// <exception cref="BackupException">The program has another major version.</exception>
     public static async Task<int> ExpectVersionOfAsync(WholeStore store, string program, CancellationToken cancel)
     {
-        var server = ((NpgsqlConnection)store.Db.Connection).PostgreSqlVersion.Major;
+        var server = VersionOf(store);
         using var said = new MemoryStream();
-        await RunAsync(new ProcessStartInfo(program, ["--version"]), output => output.CopyToAsync(said, cancel), cancel)
+        await ReadAsync(For(store, program), ["--version"], output => output.CopyToAsync(said, cancel), cancel)
             .ConfigureAwait(false);
         var found = MajorVersion().Match(System.Text.Encoding.UTF8.GetString(said.ToArray())).Groups[1].Value;
         return found == server.ToString(CultureInfo.InvariantCulture) ? server : throw new BackupException(
@@ -26,7 +26,20 @@ internal static partial class PostgresTools
             $"Put the programs of version {server} first on the PATH: apt-get install postgresql-client-{server}");
     }
 
-    /// <param name="program">Found on the PATH.</param>
+    /// <summary>Debian's wrapper would take the newest version, so the server's is taken in its place.</summary>
+    /// <param name="store">Its server's version counts.</param>
+    /// <param name="program">Its name, which is returned unless the PATH leads to that wrapper.</param>
+    public static string For(WholeStore store, string program)
+    {
+        var onPath = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
+            .Select(folder => Path.Combine(folder, program)).FirstOrDefault(File.Exists);
+        var ofServer = $"/usr/lib/postgresql/{VersionOf(store)}/bin/{Path.GetFileName(program)}";
+        return onPath is not null && File.Exists(ofServer) && File.ResolveLinkTarget(onPath, returnFinalTarget: true)?.Name == "pg_wrapper"
+            ? ofServer
+            : program;
+    }
+
+    /// <param name="program">A path, or found on the PATH.</param>
     /// <param name="store">The very server of this connection is meant, where several are named; null for none.</param>
     /// <param name="arguments">Everybody on the machine can read them, so the password goes by the environment.</param>
     /// <param name="cancel">Ends the program.</param>
@@ -46,9 +59,9 @@ internal static partial class PostgresTools
             start.ArgumentList.Insert(0, $"--dbname=connect_timeout=15 sslpassword={certificates.KeyPassword}"); // libpq has no variable for that password.
             foreach (var elsewhere in (string[])["PGSERVICE", "PGHOSTADDR"]) start.Environment.Remove(elsewhere);
         }
-        FaultPoints.Pass("run", program);
+        FaultPoints.Pass("run", Path.GetFileName(program));
         await RunAsync(start, output => output.CopyToAsync(Stream.Null, cancel), cancel).ConfigureAwait(false);
-        FaultPoints.Pass("after run", program);
+        FaultPoints.Pass("after run", Path.GetFileName(program));
     }
 
     /// <summary>Runs a program that needs no server, and passes its output to a reader.</summary>
@@ -56,9 +69,14 @@ internal static partial class PostgresTools
     public static Task ReadAsync(string program, string[] arguments, Func<Stream, Task> read, CancellationToken cancel) =>
         RunAsync(new ProcessStartInfo(program, arguments), read, cancel);
 
+    private static int VersionOf(WholeStore store) => ((NpgsqlConnection)store.Db.Connection).PostgreSqlVersion.Major;
+
     private static async Task RunAsync(ProcessStartInfo start, Func<Stream, Task> read, CancellationToken cancel)
     {
-        var program = start.FileName;
+        var program = Path.GetFileName(start.FileName);
+
+        // Only a call without a server lacks it. Debian's wrapper would take the local server's version, which may not read the dump.
+        start.Environment.TryAdd("PGHOST", "localhost");
         start.RedirectStandardError = true;
         start.RedirectStandardOutput = true;
         try

@@ -13,7 +13,8 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf s
     private string? _prunedAfter;
 
     public string? Warning => _hasSpared
-        ? "A backup is kept beyond Cluster:Backup:Keep, because it may have the only copy of a file or an event. The log names it."
+        ? "A backup is kept beyond Cluster:Backup:Keep, because it may have the only copy of a file or an event. The log names it. "
+            + "If such a file is lost or was given up, run: actorcluster files put-back FOLDER"
         : null;
 
     public void EndWarning() => _hasSpared = false;

@@ -94,7 +94,7 @@ internal sealed class FileContents : IDisposable
         if (!await ExistsAsync(file).ConfigureAwait(false)) await target.DeleteAsync(file, cancel).ConfigureAwait(false);
     }
 
-    /// <summary>Makes a file's former copy in the database its content again.</summary>
+    /// <summary>Makes what the database has of a file its content again, and its object a former copy.</summary>
     public Task ReturnToPiecesAsync(string file) => Tables.WriteAsync(
         $"""
         UPDATE {Tables.Objects} SET state = {ObjectState.Replaced}, at = {Tables.Store.Sql.NowMs}

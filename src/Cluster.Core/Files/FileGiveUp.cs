@@ -2,7 +2,8 @@ using ActorCluster.Entities;
 
 namespace ActorCluster.Files;
 
-/// <summary>Deletes files that stay lost or damaged, and leaves their messages. Calls throw <see cref="HostException"/>.</summary>
+/// <summary>Records that files stay lost or damaged, so that they are no fault any more. It deletes nothing.</summary>
+/// <remarks>Calls throw <see cref="HostException"/>.</remarks>
 internal sealed class FileGiveUp(FileContents contents, FileTally tally)
 {
     private readonly List<StoredFile> _lost = [];
@@ -10,16 +11,22 @@ internal sealed class FileGiveUp(FileContents contents, FileTally tally)
     /// <summary>How many files <see cref="ChooseAsync"/> has found.</summary>
     public int Count => _lost.Count;
 
-    /// <summary>Only a copy that is found sound saves a file.</summary>
-    public bool DespiteDoubts { get; init; }
+    /// <summary>For a file that is sound again, so that its next loss is a fault.</summary>
+    public static Task UndoAsync(FileTables tables, StoredFile file) => file.IsGivenUp
+        ? tables.WriteAsync($"DELETE FROM {tables.GivenUp} WHERE file = @file", ("file", file.Id))
+        : Task.CompletedTask;
 
-    /// <summary>Returns why one of the files may still be saved, so that none must be deleted; else null.</summary>
+    /// <summary>Returns why it must not run, as that one of the files can be saved; else null.</summary>
     /// <param name="ids">Null for those whose loss the database itself shows, since the tool may have an old copy of a store.</param>
     /// <param name="cancel">Ends it.</param>
     public async Task<string?> ChooseAsync(List<string>? ids, CancellationToken cancel)
     {
+        if (!await contents.Tables.HasAsync(contents.Tables.GivenUp).ConfigureAwait(false))
+            return "No node of 0.4.0 or newer has used this database. Start one first.";
         var (inventory, spares) = (new FileInventory(contents), new SpareCopies(contents));
-        foreach (var id in ids ?? await inventory.WithoutContentAsync().ToListAsync(cancel).ConfigureAwait(false))
+        ids ??= await inventory.WithoutContentAsync().Where(file => !file.IsGivenUp).Select(file => file.Id).ToListAsync(cancel)
+            .ConfigureAwait(false);
+        foreach (var id in ids)
         {
             if (await inventory.FindAsync(id).ConfigureAwait(false) is not { } file)
                 return $"There is no file '{id}'. To list the lost ones, run: actorcluster check --contents";
@@ -31,18 +38,21 @@ internal sealed class FileGiveUp(FileContents contents, FileTally tally)
 
         if (await spares.FindUnknownAsync(_lost, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false) is { } unknown)
             return Saved(unknown);
-        return !DespiteDoubts && _lost.FindAll(file => spares.DoubtAbout(file) is not null) is [var first, ..] doubtful
-            ? $"{doubtful.Count:N0} files may have a sound copy, such as {first.Id}. {spares.DoubtAbout(first)} "
-                + "Only if you have ruled that out for each of them, add --despite-doubts."
-            : null;
+        foreach (var file in _lost)
+        {
+            if (spares.DoubtAbout(file) is { } doubt) tally.Note($"The file {file.Id} may have a sound copy. {doubt}");
+        }
+
+        return null;
     }
 
-    /// <summary>Nodes delete what is left of their contents.</summary>
-    public async Task RunAsync()
+    public async Task RunAsync(CancellationToken cancel)
     {
         foreach (var file in _lost)
         {
-            await contents.Tables.WriteAsync($"DELETE FROM {contents.Tables.Files} WHERE id = @file", ("file", file.Id))
+            cancel.ThrowIfCancellationRequested();
+            await contents.Tables.WriteAsync(
+                $"INSERT INTO {contents.Tables.GivenUp}(file) VALUES(@file) ON CONFLICT DO NOTHING", ("file", file.Id))
                 .ConfigureAwait(false);
             tally.Count(file.Bytes);
         }

@@ -15,7 +15,9 @@ internal sealed record StoreUse(string Store, long Files, long Bytes, long Borro
 internal sealed class FileInventory(FileContents contents)
 {
     public const string PutBackAdvice = "To get lost files from the backups, run: actorcluster files put-back FOLDER. "
-        + "For those that stay lost: actorcluster files give-up ID";
+        + "For those that stay lost: actorcluster files give-up ID --yes";
+
+    private const string UndoAdvice = "So that its next loss is reported, run: actorcluster files put-back";
 
     private readonly FileTables _tables = contents.Tables;
 
@@ -71,8 +73,10 @@ internal sealed class FileInventory(FileContents contents)
         return WhereAsync(isOwn, values);
     }
 
-    /// <summary>The ids of the files that have neither an object nor a piece, as after their store was forgotten.</summary>
-    public IAsyncEnumerable<string> WithoutContentAsync() => WhereAsync(_tables.HasNoContent, []).Select(file => file.Id);
+    /// <summary>The files that have neither an object nor a piece, as after their store was forgotten.</summary>
+    public IAsyncEnumerable<StoredFile> WithoutContentAsync() => WhereAsync(_tables.HasNoContent, []);
+
+    public async Task<IAsyncEnumerable<StoredFile>> GivenUpAsync() => WhereAsync(await _tables.IsGivenUpAsync().ConfigureAwait(false), []);
 
     /// <summary>The files in the database that lack some of their pieces.</summary>
     public IAsyncEnumerable<StoredFile> BrokenAsync() => WhereAsync($"o.id IS NULL AND {PiecesFound} BETWEEN 1 AND {PiecesWanted} - 1", []);
@@ -122,7 +126,8 @@ internal sealed class FileInventory(FileContents contents)
             {
                 if (unusable.ContainsKey(file.Store)) continue;
                 var check = comparesContents ? contents.CompareAsync(file, cancel) : contents.CheckAsync(file, cancel);
-                if (await check.ConfigureAwait(false) is { } problem) tally.Skip(problem);
+                if (await check.ConfigureAwait(false) is { } problem) tally.Skip(file, problem);
+                else if (file.IsGivenUp && comparesContents) tally.Note($"The file {file.Id} was given up, but is sound. {UndoAdvice}");
                 tally.Count(file.Bytes);
             }
             catch (HostException cause)
@@ -133,7 +138,7 @@ internal sealed class FileInventory(FileContents contents)
 
         List<string> faults = [.. unusable.Values, .. tally.Problems];
         if (tally.Skipped > 0) faults.Add($"In all, {tally.Skipped} files are lost, damaged or unreadable. {PutBackAdvice}");
-        List<string?> warnings = [BorrowedWarning(use)];
+        List<string?> warnings = [BorrowedWarning(use), .. tally.Notes];
         if (tally.Skipped > 0) warnings.AddRange((await contents.Places.DoubtsAsync().ConfigureAwait(false)).Select(doubt => doubt.Text));
         foreach (var store in contents.Stores.Others.Where(store => !unusable.ContainsKey(store.Name)))
         {

@@ -25,6 +25,8 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FileTal
 
     private async Task MoveAsync(StoredFile file, CancellationToken cancel)
     {
+        if (file.IsGivenUp && await TryMoveWithoutContentAsync(file, cancel).ConfigureAwait(false)) return;
+
         // The database has room for one copy of a file, and the one that this overwrites may be the last sound one.
         var problem = target is DatabaseFileStore && await new SpareCopies(contents).HasFormerAsync(file, cancel).ConfigureAwait(false)
             ? await contents.ReadWholeAsync(file, cancel).ConfigureAwait(false)
@@ -35,7 +37,17 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FileTal
         async Task CopyAsync(Stream content)
         {
             await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
+            await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
             tally.Count(file.Bytes);
         }
+    }
+
+    /// <summary>A file that was given up must not keep its store in use. False if it may be sound, or has a sound copy.</summary>
+    private async Task<bool> TryMoveWithoutContentAsync(StoredFile file, CancellationToken cancel)
+    {
+        if (!file.IsLoss(await contents.CompareAsync(file, cancel).ConfigureAwait(false))) return false;
+        if (await new SpareCopies(contents).FindFormerAsync(file, cancel).ConfigureAwait(false) is not null) return false;
+        await contents.ReturnToPiecesAsync(file.Id).ConfigureAwait(false);
+        return true;
     }
 }

@@ -21,15 +21,18 @@ internal sealed class FilePrune(FileContents contents, FileTally tally)
 
         // A move gives an object a new key. So after a restore from before it, an unknown object may be a file's only copy.
         var spares = new SpareCopies(contents);
-        var ofUnknown = await spares.HashesOfUnknownAsync(cancel).ConfigureAwait(false);
+        var unknown = await spares.DescribeUnknownAsync(cancel).ConfigureAwait(false);
+        var (hashes, lengths) = (unknown.Select(found => found.Sha256).ToHashSet(), unknown.Select(found => found.Bytes).ToHashSet());
         await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
         {
             if (contents.Stores.IsOutOfReach(file.Store)) continue; // Nothing moves a file out of there.
-            var mayHaveCopy = ofUnknown.Contains(file.Sha256) || spares.DoubtAbout(file) is not null;
+            var mayHaveCopy = (file.HasHash ? hashes.Contains(file.Sha256) : lengths.Contains(file.Bytes))
+                || spares.DoubtAbout(file) is not null;
+            if (file.IsGivenUp && !mayHaveCopy) continue;
             var check = mayHaveCopy ? contents.CompareAsync(file, cancel) : contents.CheckAsync(file, cancel);
             if (await check.ConfigureAwait(false) is not { } problem) continue;
             return $"{problem} An unknown object may be its only sound copy, as after a restore from before a move. Run put-back with "
-                + "all stores, or restore a later backup; to give them up, add --despite-lost-files.";
+                + "all stores, or restore a later backup. To delete them all the same, add --despite-lost-files.";
         }
 
         return null;

@@ -14,12 +14,19 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
 
     private string IsOfNoFile => $"NOT EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file)";
 
+    /// <summary>The tables whose rows go with their file.</summary>
+    private string[] AboutFiles => [tables.Hashes, tables.GivenUp];
+
     /// <summary>Deletes the content of a file whose row is gone.</summary>
     /// <exception cref="HostException">The database or a store has failed; <see cref="SweepAsync"/> does the rest.</exception>
     public async Task SweepFileAsync(string file)
     {
         await stores.Database.DeleteAsync(file, default).ConfigureAwait(false);
-        if (await tables.HasHashesAsync().ConfigureAwait(false)) await DeleteHashesAsync([file]).ConfigureAwait(false);
+        foreach (var table in AboutFiles)
+        {
+            if (await tables.HasAsync(table).ConfigureAwait(false)) await DeleteRowsAsync(table, [file]).ConfigureAwait(false);
+        }
+
         await DeleteObjectsAsync($"o.file = @file AND {IsOfNoFile}", [("file", file)], new(), default).ConfigureAwait(false);
     }
 
@@ -48,9 +55,13 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
                 await stores.Database.DeleteAsync(file, stop).ConfigureAwait(false);
         }
 
-        var hashes = tables.EachAsync($"SELECT file FROM {tables.Hashes} o WHERE file > @after AND {IsOfNoFile}", row => row.GetString(0));
-        await foreach (var files in hashes.Chunk(FileTables.PageSize).ConfigureAwait(false))
-            await DeleteHashesAsync(files).ConfigureAwait(false);
+        foreach (var table in AboutFiles)
+        {
+            var rows = tables.EachAsync($"SELECT file FROM {table} o WHERE file > @after AND {IsOfNoFile}", row => row.GetString(0));
+            await foreach (var files in rows.Chunk(FileTables.PageSize).ConfigureAwait(false))
+                await DeleteRowsAsync(table, files).ConfigureAwait(false);
+        }
+
         var isDue = $"""
             ({IsOfNoFile}
                 OR ({mayBeFormer} AND o.state = {ObjectState.Replaced} AND {tables.IsOlder("o.at", s_formerKeptFor)})
@@ -99,7 +110,12 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         await foreach (var found in OwnObjectsAsync(where, values).ConfigureAwait(false))
         {
             if (failures.Has(found.Store)) continue;
-            if (found.FormerOf is { } file && !await IsSpareAsync(found.Id, file, failures, stop).ConfigureAwait(false)) continue;
+            if (found.FormerOf is { } file && !await IsSpareAsync(found.Id, file, failures, stop).ConfigureAwait(false)
+                && (found.MayStillBeWritten || !await IsUselessAsync(found.Store, found.Id, file, stop).ConfigureAwait(false)))
+            {
+                continue;
+            }
+
             try
             {
                 await stores.Named(found.Store).DeleteAsync(found.Id, stop).ConfigureAwait(false);
@@ -119,6 +135,14 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         await NeedsNoFormerCopyAsync(file, failures, stop).ConfigureAwait(false)
         && await tables.ReadAsync($"SELECT 1 FROM {tables.Objects} o WHERE o.id = @id AND {tables.IsNeeded}", _ => true, ("id", id))
             .ConfigureAwait(false) is [];
+
+    /// <summary>Whether an object is of a file that was given up, and is itself missing or damaged.</summary>
+    private async Task<bool> IsUselessAsync(string store, string key, string id, CancellationToken stop)
+    {
+        if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { IsGivenUp: true } file) return false;
+        var spares = new SpareCopies(contents);
+        return !await spares.IsSoundAsync(new SpareCopy(file, store, key), stop).ConfigureAwait(false) && spares.DoubtAbout(file) is null;
+    }
 
     /// <summary>True if the file is deleted, or its present copy is sound. One that is not becomes a warning.</summary>
     private async Task<bool> NeedsNoFormerCopyAsync(string id, SweepFailures failures, CancellationToken stop)
@@ -153,8 +177,8 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         await foreach (var found in objects.ConfigureAwait(false)) yield return found;
     }
 
-    private Task DeleteHashesAsync(string[] files) => tables.WriteAsync(
-        $"DELETE FROM {tables.Hashes} AS o WHERE {tables.Store.Sql.Among("file", "files")} AND {IsOfNoFile}",
+    private Task DeleteRowsAsync(string table, string[] files) => tables.WriteAsync(
+        $"DELETE FROM {table} AS o WHERE {tables.Store.Sql.Among("file", "files")} AND {IsOfNoFile}",
         ("files", tables.Store.Sql.List(files)));
 
     private Task ForgetAsync(string id) => tables.WriteAsync($"DELETE FROM {tables.Objects} WHERE id = @id", ("id", id));

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Data.Common;
 using ActorCluster.Common;
 using ActorCluster.Entities;
@@ -16,6 +17,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     public const string MarkersName = "ac_file_marker";
     public const string OwnersName = "ac_file_owner";
     public const string HashesName = "ac_file_hash";
+    public const string GivenUpName = "ac_file_given_up";
 
     /// <summary>How many rows a list has at most.</summary>
     public const int PageSize = 1_000;
@@ -24,7 +26,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
 
     private readonly StoreReader _reader = new(store, PostgresSources.PoolSize / 2);
     private readonly Lazy<IStoreWriter> _writer = new(() => IStoreWriter.For(store, lanes: 1));
-    private volatile bool _hasHashes;
+    private readonly ConcurrentDictionary<string, bool> _found = new();
 
     public StoreAddress Store => store;
 
@@ -45,6 +47,9 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
 
     /// <summary>The SHA-256 and <see cref="PieceChecksums"/> of each file as it was uploaded. Nodes before 0.4.0 store none.</summary>
     public string Hashes { get; } = store.Table(HashesName);
+
+    /// <summary>The files whose loss the operator has accepted.</summary>
+    public string GivenUp { get; } = store.Table(GivenUpName);
 
     /// <summary>The first migration.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
@@ -87,9 +92,17 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
         """,
     ];
 
+    /// <summary>The fourth migration.</summary>
+    public static IReadOnlyList<string> ForGivenUp(StoreAddress store) =>
+        [$"CREATE TABLE IF NOT EXISTS {store.Table(GivenUpName)}(file TEXT PRIMARY KEY)"];
+
     /// <summary>The tool also works on a database that no node of this release has migrated.</summary>
-    public async Task<bool> HasHashesAsync() => _hasHashes
-        || (_hasHashes = await ReadAsync(store.Sql.CountNamed, row => row.GetInt64(0), ("name", Hashes)).ConfigureAwait(false) is [> 0]);
+    public async Task<bool> HasAsync(string table) => _found.GetValueOrDefault(table)
+        || (_found[table] = await ReadAsync(store.Sql.CountNamed, row => row.GetInt64(0), ("name", table)).ConfigureAwait(false) is [> 0]);
+
+    /// <summary>The condition that the row <c>f</c> of <see cref="Files"/> is among <see cref="GivenUp"/>.</summary>
+    public async Task<string> IsGivenUpAsync() =>
+        await HasAsync(GivenUp).ConfigureAwait(false) ? $"EXISTS (SELECT 1 FROM {GivenUp} g WHERE g.file = f.id)" : "FALSE";
 
     /// <summary>The condition that the row <c>o</c> of <see cref="Objects"/> is the content of a whole file.</summary>
     public string IsNeeded =>

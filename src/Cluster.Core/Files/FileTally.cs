@@ -74,6 +74,12 @@ internal sealed class FileTally
         }
     }
 
+    /// <summary>The loss of a file that was given up does not count.</summary>
+    public void Skip(StoredFile file, string problem)
+    {
+        if (!file.IsAccepted(problem)) Skip(problem);
+    }
+
     public void Note(string text)
     {
         lock (_lock)

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace ActorCluster.Files;
 
-/// <summary>The files that this node has found lost or damaged, until they are repaired or deleted. Thread-safe.</summary>
+/// <summary>The files that this node has found lost or damaged, until they are repaired, given up or deleted. Thread-safe.</summary>
 internal sealed class LostFiles
 {
     /// <summary>The one that was found first makes room. A further download adds it again.</summary>
@@ -25,18 +25,19 @@ internal sealed class LostFiles
 
     public void Add(StoredFile file, string key)
     {
+        if (file.IsGivenUp) return;
         _files.TryAdd(file.Id, new Entry(file.Store, key, Interlocked.Increment(ref _added)));
         if (_files.ToArray() is { Length: > CountMax } all) _files.TryRemove(all.MinBy(entry => entry.Value.Number));
     }
 
-    /// <summary>Forgets those that are back or deleted. The damaged ones are compared in turns. One caller at a time.</summary>
+    /// <summary>Forgets those that are back, given up or deleted. The damaged ones are compared in turns. One caller at a time.</summary>
     public async Task CheckAsync(FileContents contents, TimeProvider clock, CancellationToken stop)
     {
         var now = clock.GetUtcNow();
         if (_restsUntil < now) _restsUntil = now;
         foreach (var (id, entry) in _files.ToArray().OrderBy(entry => entry.Value.LastTurn))
         {
-            if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is { } file)
+            if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is { IsGivenUp: false } file)
             {
                 if (_restsUntil - now > TimeSpan.FromSeconds(30) || await contents.CheckAsync(file, stop).ConfigureAwait(false) is not null)
                     continue;

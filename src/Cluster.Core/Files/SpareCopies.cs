@@ -49,15 +49,14 @@ internal sealed class SpareCopies(FileContents contents)
     {
         foreach (var copy in await FormerAsync(file).ConfigureAwait(false))
         {
-            if (await TryReadAsync(copy, content => content.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel), cancel)
-                .ConfigureAwait(false))
-            {
-                return copy;
-            }
+            if (await IsSoundAsync(copy, cancel).ConfigureAwait(false)) return copy;
         }
 
         return null;
     }
+
+    public Task<bool> IsSoundAsync(SpareCopy copy, CancellationToken cancel) =>
+        TryReadAsync(copy, content => content.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel), cancel);
 
     /// <summary>Passes that copy to a reader. False if there is none, or as <see cref="TryReadAsync"/>.</summary>
     public async Task<bool> TryReadFormerAsync(StoredFile file, Func<Stream, Task> read, CancellationToken cancel) =>
@@ -100,11 +99,11 @@ internal sealed class SpareCopies(FileContents contents)
         void NotSearched(string cause) => _doubtOfUnknown ??= $"Unknown objects were not searched for it: {cause}";
     }
 
-    /// <summary>The hashes of the objects without a row that can be read.</summary>
+    /// <summary>The hashes and lengths of the objects without a row that can be read.</summary>
     /// <exception cref="HostException">A store has failed.</exception>
-    public async Task<HashSet<string>> HashesOfUnknownAsync(CancellationToken cancel)
+    public async Task<List<(string Sha256, long Bytes)>> DescribeUnknownAsync(CancellationToken cancel)
     {
-        HashSet<string> hashes = [];
+        List<(string, long)> objects = [];
         var tables = contents.Tables;
         var longest = await tables.ReadAsync($"SELECT coalesce(max(bytes), 0) FROM {tables.Files}", row => row.GetInt64(0))
             .ConfigureAwait(false);
@@ -113,11 +112,11 @@ internal sealed class SpareCopies(FileContents contents)
             await store.ProbeAsync().ConfigureAwait(false);
             await foreach (var key in contents.Strays.WithoutRowAsync(store, cancel).ConfigureAwait(false))
             {
-                if (await ReadUnknownAsync(store, key, longest[0], cancel).ConfigureAwait(false) is var (hash, _)) hashes.Add(hash);
+                if (await ReadUnknownAsync(store, key, longest[0] + 1, cancel).ConfigureAwait(false) is { } found) objects.Add(found);
             }
         }
 
-        return hashes;
+        return objects;
     }
 
     /// <summary>Passes a copy to a reader. False if it is gone, damaged or unreadable; the reader may then have got a part.</summary>

@@ -87,7 +87,8 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     {
         if (store is not IListedFileStore listed) return false;
         if (!await listed.KeysAsync(default).AnyAsync(GuardedFileStore.IsOfFile).ConfigureAwait(false)) return false;
-        var withoutContent = $"SELECT 1 FROM {tables.FilesWithObjects} WHERE f.message >= 0 AND {tables.HasNoContent} LIMIT 1";
+        var isLost = $"{tables.HasNoContent} AND NOT {await tables.IsGivenUpAsync().ConfigureAwait(false)}";
+        var withoutContent = $"SELECT 1 FROM {tables.FilesWithObjects} WHERE f.message >= 0 AND {isLost} LIMIT 1";
         return IsOfUsedStore(await RecordedAsync(ForgottenRow(store.Name)).ConfigureAwait(false))
             || await tables.ReadAsync(withoutContent, _ => true).ConfigureAwait(false) is [];
     }

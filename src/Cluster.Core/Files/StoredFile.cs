@@ -7,7 +7,8 @@ namespace ActorCluster.Files;
 /// <param name="Bytes">Its length.</param>
 /// <param name="Store">The store's name.</param>
 /// <param name="Sha256">Of what was uploaded; empty if a node of 0.3.0 or older has stored it.</param>
-internal sealed record StoredFile(string Id, long Bytes, string Store, string Sha256)
+/// <param name="IsGivenUp">It is handled as any other, but its loss is no fault.</param>
+internal sealed record StoredFile(string Id, long Bytes, string Store, string Sha256, bool IsGivenUp = false)
 {
     /// <summary>The expression for <see cref="Store"/> in <see cref="FileTables.FilesWithObjects"/>.</summary>
     public const string StoreColumn = $"coalesce(o.store, '{DatabaseFileStore.Called}')";
@@ -26,10 +27,14 @@ internal sealed record StoredFile(string Id, long Bytes, string Store, string Sh
     /// <summary>Whether a problem of it is <see cref="Lost"/> or <see cref="Damaged"/>, which no retry ends.</summary>
     public bool IsLoss(string? problem) => problem == Lost || problem == Damaged;
 
+    /// <summary>Whether a problem of it is one that the operator has accepted.</summary>
+    public bool IsAccepted(string? problem) => IsGivenUp && IsLoss(problem);
+
     /// <summary>What <see cref="Read"/> needs of <see cref="FileTables.FilesWithObjects"/>.</summary>
     public static async Task<string> ColumnsAsync(FileTables tables) => $"f.id, f.bytes, {StoreColumn}, "
-        + (await tables.HasHashesAsync().ConfigureAwait(false) ? $"(SELECT sha256 FROM {tables.Hashes} WHERE file = f.id)" : "NULL");
+        + (await tables.HasAsync(tables.Hashes).ConfigureAwait(false) ? $"(SELECT sha256 FROM {tables.Hashes} WHERE file = f.id)" : "NULL")
+        + $", {await tables.IsGivenUpAsync().ConfigureAwait(false)}";
 
     public static StoredFile Read(DbDataReader row) =>
-        new(row.GetString(0), row.GetInt64(1), row.GetString(2), row.IsDBNull(3) ? "" : row.GetString(3));
+        new(row.GetString(0), row.GetInt64(1), row.GetString(2), row.IsDBNull(3) ? "" : row.GetString(3), row.GetBoolean(4));
 }

@@ -14,6 +14,7 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
     [
         new("rooms", 1, RoomSchema.Statements), new("rooms", 2, RoomSchema.ForApplications), new("rooms", 3, RoomSchema.ForConversations),
         new("files", 1, FileTables.Statements), new("files", 2, FileTables.ForStores), new("files", 3, FileTables.ForHashes),
+        new("files", 4, FileTables.ForGivenUp),
         new("drafts", 1, DraftTable.Statements),
         new("mentions", 1, store => new MentionTables(store).Statements),
     ];

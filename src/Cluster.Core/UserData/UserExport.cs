@@ -27,12 +27,6 @@ internal sealed class UserExport(string user, RoomJournal journal)
     /// <summary>The ending of each file that is left out, by its id.</summary>
     private readonly Dictionary<string, string> _missing = [];
 
-    /// <summary>The ids of the files that have an entry, or are among <see cref="_givenUp"/>.</summary>
-    private readonly HashSet<string> _listed = [];
-
-    /// <summary>Files that a message names, and that the operator has deleted because they were lost.</summary>
-    private readonly List<RoomFile> _givenUp = [];
-
     public async Task WriteAsync(Stream target, CancellationToken cancel)
     {
         // Before the first byte, a caller over HTTP can still be told the cause.
@@ -46,7 +40,6 @@ internal sealed class UserExport(string user, RoomJournal journal)
         await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false))
             await AddAsync(zip, file, cancel).ConfigureAwait(false);
         await AddAsync(zip, "messages.json", (json, entry) => WriteMessagesAsync(json, entry, cancel)).ConfigureAwait(false);
-        foreach (var file in _givenUp) await AddEmptyAsync(zip, file, ExportJson.Lost).ConfigureAwait(false);
         await zip.DisposeAsync().ConfigureAwait(false);
     }
 
@@ -59,9 +52,8 @@ internal sealed class UserExport(string user, RoomJournal journal)
 
     private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
-        _listed.Add(file.Id);
         if (await TryAddAsync(zip, file, cancel).ConfigureAwait(false) is { } ending)
-            await AddEmptyAsync(zip, file, _missing[file.Id] = ending).ConfigureAwait(false);
+            await zip.CreateEntry(ExportJson.PathOf(file, _missing[file.Id] = ending)).Open().DisposeAsync().ConfigureAwait(false);
     }
 
     /// <summary>Returns the ending of a file that is left out; else null. An entry whose file turns out damaged lacks its end.</summary>
@@ -97,19 +89,6 @@ internal sealed class UserExport(string user, RoomJournal journal)
         {
             await using var entry = zip.CreateEntry(ExportJson.PathOf(file), CompressionLevel.NoCompression).Open();
             await content.CopyToAsync(entry, cancel).ConfigureAwait(false);
-        }
-    }
-
-    private static ValueTask AddEmptyAsync(ZipArchive zip, RoomFile file, string ending) =>
-        zip.CreateEntry(ExportJson.PathOf(file, ending)).Open().DisposeAsync();
-
-    private async Task NoteGivenUpAsync(IEnumerable<RoomFile> files)
-    {
-        foreach (var file in files.Where(file => _listed.Add(file.Id)))
-        {
-            if (await journal.Files.Contents.ExistsAsync(file.Id).ConfigureAwait(false)) continue;
-            _missing[file.Id] = ExportJson.Lost;
-            _givenUp.Add(file);
         }
     }
 
@@ -156,11 +135,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
         while (await rows.NextAsync(position, journal.OldestTicks()).ConfigureAwait(false) is var (found, reached))
         {
             foreach (var row in found.Where(row => Erased.IsOfPresentOwner(row, user, erasedUpTo)))
-            {
-                var item = row.Stored.ToItem(row.Seq);
-                await NoteGivenUpAsync(item.Event.Describe().Files).ConfigureAwait(false);
-                ExportJson.WriteEvent(json, row.Room, item, _missing);
-            }
+                ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _missing);
 
             if (json.BytesPending > 0) sinceSent.Restart();
             if (sinceSent.Elapsed > s_silenceMax)

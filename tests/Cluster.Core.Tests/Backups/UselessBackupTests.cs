@@ -160,4 +160,21 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
 
         Assert.Contains("has version 99 and the server", refused.Message, StringComparison.Ordinal);
     }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public async Task The_program_of_the_server_is_taken_in_place_of_a_wrapper_that_prefers_a_newer_one()
+    {
+        using var server = new PostgresServer();
+        await using var net = new TestNet(output);
+        var wrapper = Path.Combine(net.Folder, "pg_wrapper");
+        await File.WriteAllTextAsync(wrapper, "#!/bin/sh\necho 'pg_dump (PostgreSQL) 99.2 (Debian 99.2-1)'\n");
+        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(wrapper, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        var program = File.CreateSymbolicLink(Path.Combine(net.Folder, "pg_dump"), wrapper).FullName;
+        using var store = await WholeStore.OpenAsync(server.Store("chat"));
+
+        var version = await PostgresTools.ExpectVersionOfAsync(store, program, CancellationToken.None);
+
+        Assert.Equal($"/usr/lib/postgresql/{version}/bin/pg_dump", PostgresTools.For(store, program));
+    }
 }

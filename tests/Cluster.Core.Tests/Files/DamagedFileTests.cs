@@ -31,7 +31,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await site.ExpectToolAsync(["check", "--contents"], 1, $"{file.Id} in the store '{store}' is damaged");
         await site.ExpectToolAsync(["backup", site.Backups], 1, file.Id);
         await site.ExpectToolAsync(["files", "move", "--to", store == "folder" ? "database" : "folder"], 1, ": 1 files", file.Id);
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, file.Id, "No backup has a sound copy");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, file.Id, "No backup that was searched has a sound copy");
         using var export = new MemoryStream();
         await site.Node.Get<IUserData>().ExportAsync("ann", export);
         var files = new ZipArchive(export).Entries.Where(entry => entry.FullName.StartsWith("files/", StringComparison.Ordinal));

@@ -147,7 +147,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     }
 
     [Fact]
-    public async Task A_file_is_not_given_up_while_the_store_of_its_former_copy_is_away()
+    public async Task A_file_that_was_given_up_returns_with_the_store_of_its_former_copy()
     {
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(5);
@@ -155,9 +155,11 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         await site.AskAsync("DELETE FROM ac_file_part");
         Directory.Move(Share, $"{Share} away");
 
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "'folder'");
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], 0, "may have a sound copy", "'folder'");
+        await site.TidyLaterAsync();
 
         Directory.Move($"{Share} away", Share);
+        await site.TidyLaterAsync();
         await site.ExpectAsync(file.Id, 5);
     }
 

@@ -1,4 +1,6 @@
+using ActorCluster.Backups;
 using ActorCluster.Common;
+using ActorCluster.Tests.Cli;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files;
@@ -71,6 +73,20 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
         });
 
         await site.WarnsAsync($"cannot read the object {Path.GetFileName(OnlyObject)}: Input/output error");
+    }
+
+    [Fact]
+    public async Task A_backup_of_a_stale_standby_says_so_later_and_displaces_no_other()
+    {
+        var site = await NewSite().StartAsync();
+        var (sound, stale) = (await site.BackUpAsync(), await site.BackUpAsync());
+        (Manifest.In(stale) with { IsStale = true }).Write(stale);
+
+        var (code, said) = await ToolTests.RunAsync("verify", stale);
+        Assert.True(code == 1 && said.Contains("standby", StringComparison.Ordinal), said);
+        await NewSite(change: Elsewhere).ExpectToolAsync(["restore", stale], 1, "standby");
+        await site.RunAsync("backup", site.Backups, "--keep", "2");
+        Assert.Equal((true, false), (Directory.Exists(sound), Directory.Exists(stale)));
     }
 
     [Fact]

@@ -135,7 +135,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     }
 
     [Fact]
-    public async Task A_file_is_not_given_up_while_an_unknown_object_has_it_or_cannot_be_read()
+    public async Task A_file_is_not_given_up_while_an_unknown_object_has_it_and_returns_from_one_that_was_unreadable()
     {
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(5);
@@ -146,8 +146,8 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], ExitCodes.Refused, file.Id, "put-back");
         using (File.OpenHandle(unknown, share: FileShare.None))
         {
-            await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], ExitCodes.Refused, Path.GetFileName(unknown));
             await site.ExpectToolAsync(["files", "put-back"], 1, Path.GetFileName(unknown));
+            await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], 0, "given up: 1 files");
         }
 
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
@@ -156,7 +156,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_file_without_a_hash_is_not_given_up_while_an_unknown_object_has_its_length(bool isThatFile)
+    public async Task A_file_without_a_hash_returns_from_the_unknown_object_that_the_operator_names(bool isGivenUp)
     {
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(5);
@@ -167,24 +167,18 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.RunAsync("files", "forget", "folder", "--yes");
         await site.SendAsync(7); // The node marks the store again.
 
-        await site.ExpectToolAsync(["files", "put-back", "--take", $"{file.Id}={longer}"], 1, $"--take {file.Id}={key}");
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, key);
+        if (isGivenUp) await site.RunAsync("files", "give-up", file.Id, "--yes");
 
-        if (isThatFile)
-        {
-            await site.ExpectToolAsync(["files", "put-back", "--take", "typo"], ExitCodes.Refused, "ID=KEY");
-            await site.ExpectToolAsync(["files", "put-back", "--take", $" {file.Id.ToUpperInvariant()} = {key}"], 0, "put back: 1 files");
-            await site.ExpectAsync(file.Id, 5);
-            await site.ExpectToolAsync(["files", "put-back", "--take", $"{file.Id}={key}"], 1, "is not lost");
-        }
-        else
-        {
-            await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes", "--despite-doubts"], 0, "given up: 1 files");
-        }
+        await site.ExpectToolAsync(["files", "put-back", "--take", $"{file.Id}={longer}"], 1, $"--take {file.Id}={key}");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, file.Id);
+        await site.ExpectToolAsync(["files", "put-back", "--take", "typo"], ExitCodes.Refused, "ID=KEY");
+        await site.ExpectToolAsync(["files", "put-back", "--take", $" {file.Id.ToUpperInvariant()} = {key}"], 0, "put back: 1 files");
+        await site.ExpectAsync(file.Id, 5);
+        await site.ExpectToolAsync(["files", "put-back", "--take", $"{file.Id}={key}"], 1, "is not lost");
     }
 
     [Fact]
-    public async Task A_file_is_not_given_up_until_a_store_that_the_tool_lacks_is_forgotten()
+    public async Task Put_back_names_a_store_that_it_has_not_searched()
     {
         FileStoreOptions options = null!;
         var site = await NewSite("database", given => options = given).StartAsync();
@@ -194,18 +188,14 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.AskAsync("DELETE FROM ac_file_part");
         Directory.Move(Share, $"{Share} away");
         Directory.CreateDirectory(Share);
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "not mounted");
+        await site.ExpectToolAsync(["files", "put-back"], 1, "not mounted");
         options.Folder = "";
 
-        await site.ExpectToolAsync(["files", "put-back"], 1, "'folder' is not configured");
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "files forget folder");
-
-        await site.RunAsync("files", "forget", "folder", "--yes");
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], 0, "given up: 1 files");
+        await site.ExpectToolAsync(["files", "put-back"], 1, "'folder' is not configured", "files forget folder");
     }
 
     [Fact]
-    public async Task A_file_that_a_restore_lacked_is_not_given_up_while_the_original_store_may_have_it()
+    public async Task A_file_that_a_restore_lacked_returns_from_the_original_store_also_after_it_was_given_up()
     {
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(5);
@@ -215,13 +205,12 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         var restored = NewSite(change: given => Elsewhere(options = given));
         await restored.ExpectToolAsync(["restore", backup], 1, file.Id);
 
-        await restored.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "before the restore", "--despite-doubts");
         await restored.ExpectToolAsync(["files", "put-back"], 1, "before the restore");
+        await restored.RunAsync("files", "give-up", file.Id, "--yes");
 
         var copy = Path.Combine(options.Folder, Path.GetRelativePath(Share, OnlyObject));
         Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
         File.Copy(OnlyObject, copy);
-        await restored.ExpectToolAsync(["files", "give-up", file.Id, "--yes", "--despite-doubts"], ExitCodes.Refused, "has a sound copy");
         await restored.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
     }
 

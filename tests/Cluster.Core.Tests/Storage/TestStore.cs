@@ -68,7 +68,7 @@ internal sealed class TestStore : IDisposable
         foreach (var statement in (string[])[.. JournalSchema.Statements(Address), .. RoomSchema.Statements(Address), .. RoomSchema.ForApplications(Address),
             .. new MentionTables(Address).Statements,
             .. RoomSchema.ForConversations(Address), .. FileTables.Statements(Address), .. FileTables.ForStores(Address),
-            .. FileTables.ForHashes(Address), .. PresenceStore.Statements(Address),
+            .. FileTables.ForHashes(Address), .. FileTables.ForGivenUp(Address), .. PresenceStore.Statements(Address),
             .. SearchFeature.Tables.Concat(UserDataFeature.Tables).SelectMany(migration => migration.Statements(Address))]) Execute(statement);
     }
 }

@@ -14,7 +14,7 @@ namespace ActorCluster.Tests.Files.Sweep;
 internal sealed class SweepSite(StoreAddress address, string storeOption, FileStoreOptions options) : IDisposable
 {
     private static readonly string[] s_tables =
-        ["ac_file", "ac_file_hash", "ac_file_part", "ac_file_object", "ac_file_marker", "ac_file_owner"];
+        ["ac_file", "ac_file_hash", "ac_file_given_up", "ac_file_part", "ac_file_object", "ac_file_marker", "ac_file_owner"];
 
     private readonly Dictionary<string, byte[]> _savedObjects = [];
 
