@@ -106,8 +106,8 @@ internal static class FileRepairVerbs
         if (giveUp.Count > tally.Files)
         {
             throw new RefusalException(
-                $"{giveUp.Count:N0} files would no longer be reported as lost. Nothing is deleted, and put-back can still bring them back. "
-                + "Confirm with --yes.");
+                $"{giveUp.Count:N0} files would no longer be reported as lost. No sound copy is deleted, and put-back can still bring "
+                + "them back. Confirm with --yes.");
         }
 
         if (tally.Files > 0) tally.Note("Make a new backup: earlier ones, and a node's warning about them, still count the loss.");

@@ -54,7 +54,9 @@ internal static class BackupPruning
         List<SparedBackup> spared = [];
         foreach (var (old, needed) in others.Skip(count - 1).Zip(needs))
         {
-            if (old.Manifest.LostEvents < fewestLost) spared.Add(new(old.Folder, "it may have events that all newer backups have lost"));
+            // A stale one may be newer than those that came before it here.
+            if (old.Manifest.LostEvents < (old.Manifest.IsStale ? Math.Max(fewestLost, made.Manifest.LostEvents) : fewestLost))
+                spared.Add(new(old.Folder, "it may have events that all newer backups have lost"));
             else if (needed > 0) spared.Add(new(old.Folder, $"no newer backup has {needed:N0} of its files"));
             else if (!DeleteUnlessHeld(old)) spared.Add(new(old.Folder, "a restore reads it", IsOnlyHeld: true));
             fewestLost = Math.Min(fewestLost, old.Manifest.LostEvents);

@@ -52,7 +52,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         foreach (var (file, why) in _lost.Values)
         {
             var problem = $"{why} {spares.DoubtAbout(file)}".TrimEnd();
-            if (!_accepted.Contains(file.Id) || Recognised.ContainsKey(file.Id)) tally.Skip(problem);
+            if (!_accepted.Contains(file.Id) || Recognised.ContainsKey(file.Id) || (spares.HasFailed && !IsRestore)) tally.Skip(problem);
             else if (!IsRestore) tally.Note($"Given up: {problem}");
         }
     }
@@ -109,7 +109,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
                 _lost[file.Id] = (file, problem);
-                if (IsRestore) _accepted.Remove(file.Id); // It was sound again when the backup was made.
+                _accepted.Remove(file.Id); // The operator has not accepted that this copy is bad.
                 continue;
             }
 

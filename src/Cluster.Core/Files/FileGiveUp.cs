@@ -2,7 +2,7 @@ using ActorCluster.Entities;
 
 namespace ActorCluster.Files;
 
-/// <summary>Records that files stay lost or damaged, so that they are no fault any more. It deletes nothing.</summary>
+/// <summary>Records that files stay lost or damaged, so that they are no fault any more. Their rows stay.</summary>
 /// <remarks>Calls throw <see cref="HostException"/>.</remarks>
 internal sealed class FileGiveUp(FileContents contents, FileTally tally)
 {

@@ -45,9 +45,11 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FileTal
     /// <summary>A file that was given up must not keep its store in use. False if it may be sound, or has a sound copy.</summary>
     private async Task<bool> TryMoveWithoutContentAsync(StoredFile file, CancellationToken cancel)
     {
-        if (!file.IsLoss(await contents.CompareAsync(file, cancel).ConfigureAwait(false))) return false;
-        if (await new SpareCopies(contents).FindFormerAsync(file, cancel).ConfigureAwait(false) is not null) return false;
-        await contents.ReturnToPiecesAsync(file.Id).ConfigureAwait(false);
+        var spares = new SpareCopies(contents);
+        var problem = await contents.CompareAsync(file, cancel).ConfigureAwait(false);
+        if (!file.IsLoss(problem) || await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is not null) return false;
+        if (spares.DoubtAbout(file) is { } doubt) tally.Skip($"{problem} {doubt}");
+        else await contents.ReturnToPiecesAsync(file.Id).ConfigureAwait(false);
         return true;
     }
 }

@@ -22,6 +22,9 @@ internal sealed class SpareCopies(FileContents contents)
     /// <summary>For files without a hash, by their ids: the key of the unknown object that the operator has recognised.</summary>
     public IReadOnlyDictionary<string, string> Recognised { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>Whether a store or a copy could not be read, so that another attempt may find more.</summary>
+    public bool HasFailed { get; private set; }
+
     /// <summary>Why a file for which nothing was found may still have a sound copy; null if it has none.</summary>
     public string? DoubtAbout(StoredFile file) =>
         ((string?[])[_doubts.GetValueOrDefault(file.Id), _doubtOfUnknown, file.Store == DatabaseFileStore.Called ? _doubtOfRestore : null])
@@ -90,6 +93,7 @@ internal sealed class SpareCopies(FileContents contents)
             }
             catch (HostException cause) when (cause.FileStore is not null)
             {
+                HasFailed = true;
                 NotSearched(cause.Message);
             }
 
@@ -194,6 +198,7 @@ internal sealed class SpareCopies(FileContents contents)
         }
         catch (Exception cause) when (cause is DownloadException or HostException { IsOfOneObject: true })
         {
+            HasFailed = true;
             _doubtOfUnknown ??= $"The unknown object {key} may be it: {cause.Message}";
             return null;
         }
@@ -214,6 +219,9 @@ internal sealed class SpareCopies(FileContents contents)
         }
     }
 
-    private void Doubt(SpareCopy copy, Exception cause) =>
+    private void Doubt(SpareCopy copy, Exception cause)
+    {
+        HasFailed = true;
         _doubts.TryAdd(copy.File.Id, $"Its copy in the store '{copy.Store}' cannot be read: {cause.Message}");
+    }
 }

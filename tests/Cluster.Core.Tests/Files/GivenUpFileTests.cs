@@ -106,6 +106,21 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
     }
 
     [Fact]
+    public async Task It_is_not_moved_without_a_content_while_a_former_copy_cannot_be_read()
+    {
+        var site = await NewSite().StartAsync();
+        var file = await site.SendAsync(5);
+        var former = OnlyObject;
+        foreach (var store in (string[])["database", "folder"]) await site.RunAsync("files", "move", "--to", store);
+        File.Delete(Objects.Single(path => path != former));
+        await site.AskAsync("DELETE FROM ac_file_part");
+        using var unreadable = File.OpenHandle(former, share: FileShare.None);
+        await site.RunAsync("files", "give-up", file.Id, "--yes");
+
+        await site.ExpectToolAsync(["files", "move", "--to", "database"], 1, file.Id, "cannot be read");
+    }
+
+    [Fact]
     public async Task Its_only_copy_is_not_pruned_as_an_unknown_object()
     {
         var (site, id, _) = await GivenUpAsync();

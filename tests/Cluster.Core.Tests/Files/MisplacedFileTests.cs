@@ -156,6 +156,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         Directory.Move(Share, $"{Share} away");
 
         await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], 0, "may have a sound copy", "'folder'");
+        await site.ExpectToolAsync(["files", "put-back"], 1, file.Id);
         await site.TidyLaterAsync();
 
         Directory.Move($"{Share} away", Share);

@@ -90,6 +90,19 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     }
 
     [Fact]
+    public async Task A_backup_of_a_stale_standby_stays_if_it_may_have_events_that_the_newest_has_lost()
+    {
+        var site = await NewSite().StartAsync();
+        var (_, stale, newest) = (await site.BackUpAsync(), await site.BackUpAsync(), await site.BackUpAsync());
+        (Manifest.In(stale) with { IsStale = true }).Write(stale);
+        var made = new Backup(newest, Manifest.In(newest) with { LostEvents = 1 });
+
+        var spared = await BackupPruning.KeepAsync(new BackupShelf(site.Backups), 2, made, site.Address);
+
+        Assert.Equal([stale], spared.Select(old => old.Folder));
+    }
+
+    [Fact]
     public async Task An_id_that_cannot_be_acted_on_is_not_ignored()
     {
         var site = await NewSite().StartAsync();
