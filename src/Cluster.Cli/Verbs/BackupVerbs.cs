@@ -58,7 +58,7 @@ internal static class BackupVerbs
                 var wasEmpty = shelf.IsEmpty;
                 made = await new NewBackup(store, shelf) { Files = files, Tally = tally }.MakeAsync(DateTimeOffset.UtcNow, cancel)
                     .ConfigureAwait(false);
-                if (wasEmpty && made.Manifest.Rows.ContainsKey(BackupFolder.Table))
+                if (wasEmpty && shelf.All.Count() == 1 && made.Manifest.Rows.ContainsKey(BackupFolder.Table))
                 {
                     await using var db = await store.OpenAsync(SessionKind.Bulk).ConfigureAwait(false);
                     vanished = await folder.VanishedAsync(db, isOfNode: false).ConfigureAwait(false);

@@ -54,7 +54,7 @@ internal sealed class SqliteBackupMethod : BackupMethod
 
     public override async Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store)
     {
-        var file = SqliteEngine.PathOf(store);
+        var file = FileOf(store);
         if (await MarkerOfAsync(store).ConfigureAwait(false) is { } marker)
             return marker.IsOf(backup) ? true : throw marker.OfAnother(store, $"delete {file}*");
         if (SqliteMembershipTable.IsAnyLocked(store)) throw Restore.Runs(store);
@@ -68,7 +68,7 @@ internal sealed class SqliteBackupMethod : BackupMethod
     public override async Task<IReadOnlyList<string>> RestoreAsync(
         Backup backup, StoreAddress store, IReadOnlyList<Migration> schema, CancellationToken cancel)
     {
-        var file = SqliteEngine.PathOf(store);
+        var file = FileOf(store);
         var begun = $"{file}.restoring";
         try
         {
@@ -96,10 +96,13 @@ internal sealed class SqliteBackupMethod : BackupMethod
         }
     }
 
+    /// <summary>SQLite keeps its log beside the target of a link.</summary>
+    private static string FileOf(StoreAddress store) => StoreLocation.RealPathOf(SqliteEngine.PathOf(store));
+
     /// <summary>Null also for a file that is damaged or no database, which is what a restore often has to replace.</summary>
     private static async Task<RestoreMarker?> MarkerOfAsync(StoreAddress store)
     {
-        var file = SqliteEngine.PathOf(store);
+        var file = FileOf(store);
         if (!File.Exists(file)) return null;
         try
         {

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Storage;
 
@@ -74,10 +75,13 @@ internal sealed class FileContents : IDisposable
             {
                 await WriteObjectAsync(file, content, length, other, cancel).ConfigureAwait(false);
             }
-            catch (HostException)
+            catch (HostException cause)
             {
                 // A deletion aborts the write of its file, which is no failure of the store.
-                if (await IsWantedAsync(file).ConfigureAwait(false)) throw;
+                if (!await IsWantedAsync(file).ConfigureAwait(false)) return;
+                if (cause.FileStore != other.Name) throw;
+                throw HostException.OfFileStore(
+                    other.Name, $"{cause.Message} It was given the file {file} of {ByteSize.Describe(length)}.", cause.IsOfOneObject);
             }
 
             return;

@@ -10,8 +10,9 @@ internal static class FileToolLock
     public static async Task<IAsyncDisposable> TakeAsync(StoreAddress store)
     {
         var taken = new HostException(HostFailure.Busy, "Another move or restore of files is running. Wait for it, or stop it.");
-        if (store.File is { } file)
+        if (store.File is { } path)
         {
+            var file = StoreLocation.RealPathOf(path);
             try
             {
                 return new FileStream($"{file}.move", FileMode.OpenOrCreate, FileAccess.Read, FileShare.None);

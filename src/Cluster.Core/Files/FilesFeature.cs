@@ -21,7 +21,7 @@ internal sealed class FilesFeature(
     public override void Configure(NodeContext context)
     {
         contents.Stores.Configure(options, context.Services.GetService<S3Support>(), context.Services.GetServices<IFileStore>());
-        foreach (var store in contents.Stores.Others) store.MayMark = true;
+        foreach (var store in contents.Stores.Others) (store.MayMark, store.ReportedAtLeast) = (true, 3 * node.Times.DiagnosticsInterval);
         contents.Owners.Secrets = secrets;
         contents.Owners.IsNode = true;
         contents.MayLeaveDatabase = () => node.MemberWithout(FileStores.Capability) is null;

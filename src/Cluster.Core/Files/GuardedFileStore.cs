@@ -32,11 +32,15 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// <summary>True on a node.</summary>
     public bool MayMark { get; set; }
 
+    /// <summary>So long a failure stays the <see cref="Warning"/> although other calls succeed, so that it is seen and logged.</summary>
+    public TimeSpan ReportedAtLeast { get; set; }
+
     /// <summary>False if the last check of its marker has failed.</summary>
     public bool IsUsable => _probeFault is null;
 
     /// <summary>Why it fails now, or has failed lately; null if it works.</summary>
-    public string? Warning => _probeFault ?? (_fault is { } last && Stopwatch.GetElapsedTime(last.At) < s_reportedFor ? last.Text : null);
+    public string? Warning => _probeFault
+        ?? (_fault is { } last && Stopwatch.GetElapsedTime(last.At) < (last.IsOver ? ReportedAtLeast : s_reportedFor) ? last.Text : null);
 
     /// <summary>Checks the marker. Callers share one check, so that a share that hangs blocks only one thread.</summary>
     public async Task ProbeAsync()
@@ -47,7 +51,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         {
             await probe.WaitAsync(s_answersWithin).ConfigureAwait(false);
             _probeFault = null;
-            if (_fault is { IsSilence: true }) _fault = null;
+            if (_fault is { IsSilence: true } silence) silence.IsOver = true;
         }
         catch (Exception cause) when (cause is not HostException)
         {
@@ -134,7 +138,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     {
         await ExpectChangeableAsync().ConfigureAwait(false);
         await GuardAsync(key, () => store.WriteAsync(key, content, length, cancel), cancel).ConfigureAwait(false);
-        _fault = null;
+        if (_fault is { } last) last.IsOver = true;
     }
 
     /// <exception cref="HostException">
@@ -208,7 +212,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             FaultPoints.Pass("after store", key);
             if (onOneObject is null) return;
             lock (_lock) _silent.Clear();
-            if (_fault?.Of == (onOneObject, key)) _fault = null;
+            if (_fault is { } last && last.Of == (onOneObject, key)) last.IsOver = true;
         }
         catch (Exception cause) when (cause is not (UploadException or DownloadException or HostException))
         {
@@ -243,5 +247,8 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         return $"The file store '{Name}' {what}: {reason}.{advice}";
     }
 
-    private sealed record Fault(string Text, long At, bool IsSilence, (string? Call, string Key) Of);
+    private sealed record Fault(string Text, long At, bool IsSilence, (string? Call, string Key) Of)
+    {
+        public bool IsOver { get; set; }
+    }
 }

@@ -211,7 +211,8 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         Assert.Empty(await ObjectsAsync());
         Directory.Delete(path);
         Assert.Equal("", (await ofAnn.WaitAsync(TestCluster.Patience)).Remains);
-        Assert.Null(((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Stores.Others.Single().Warning);
+        var store = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Stores.Others.Single();
+        await TestCluster.UntilAsync("the warning ends", () => store.Warning, warning => warning is null);
     }
 
     [Fact]
