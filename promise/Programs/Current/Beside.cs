@@ -72,7 +72,10 @@ internal sealed class Beside(Build build, Build released, Release release, strin
         {
             // Written through the new node, into rooms of both.
             var issued = await FeaturesOf021.UseAsync(current.Address);
-            Recorded.ExpectIn(await FeaturesOf021.ReadAsync(current.Address), await FeaturesOf021.ReadAsync(old.Address));
+
+            // The released one first: a few seconds after a user has left, the export gains when that user was last seen.
+            var ofReleased = await FeaturesOf021.ReadAsync(old.Address);
+            Recorded.ExpectIn(await FeaturesOf021.ReadAsync(current.Address), ofReleased);
             await FeaturesOf021.ExpectAcceptedAsync(old, issued);
         }
 
