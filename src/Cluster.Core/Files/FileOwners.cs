@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using System.Text;
+using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -114,8 +114,8 @@ internal sealed class FileOwners(FileTables tables)
     }
 
     /// <summary>Slow, so that the table does not help to guess a weak secret.</summary>
-    private static string SealOf(string secret) => Convert.ToHexStringLower(
-        Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(secret), "actorcluster file owner"u8, 10_000, HashAlgorithmName.SHA256, 8));
+    private static string SealOf(string secret) =>
+        Convert.ToHexStringLower(DerivedKeys.Of(secret, "actorcluster file owner", 10_000, 8).AsSpan());
 
     private async Task<Self> SelfAsync()
     {

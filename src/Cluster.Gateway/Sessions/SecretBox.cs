@@ -44,6 +44,5 @@ internal sealed class SecretBox(string secrets, string purpose)
         return null;
     }
 
-    private static byte[] KeyOf(string secret, string purpose) =>
-        Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(secret), Encoding.UTF8.GetBytes(purpose), Rounds, HashAlgorithmName.SHA256, 32);
+    private static byte[] KeyOf(string secret, string purpose) => [.. DerivedKeys.Of(secret, purpose, Rounds, 32)];
 }

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Numerics;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
 using ActorCluster.Common;
 
 namespace ActorCluster.Membership;
@@ -41,7 +40,7 @@ internal sealed class ClusterSecret
     /// <summary>Presented to other nodes.</summary>
     public X509Certificate2 Certificate { get; }
 
-    /// <summary>Derivation is slow on purpose, so a node that restarts reuses the last result.</summary>
+    /// <summary>A node that restarts reuses the last certificate.</summary>
     public static ClusterSecret Of(ImmutableArray<string> secrets) =>
         s_last = s_last is { } last && last._secrets.SequenceEqual(secrets) ? last : new(secrets);
 
@@ -74,7 +73,6 @@ internal sealed class ClusterSecret
         return ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = d });
     }
 
-    private static byte[] Derive(string secret, string purpose, int length) =>
-        Rfc2898DeriveBytes.Pbkdf2(
-            Encoding.UTF8.GetBytes(secret), Encoding.ASCII.GetBytes(purpose), Rounds, HashAlgorithmName.SHA256, length);
+    private static ReadOnlySpan<byte> Derive(string secret, string purpose, int length) =>
+        DerivedKeys.Of(secret, purpose, Rounds, length).AsSpan();
 }
