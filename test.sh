@@ -16,6 +16,7 @@ set -u
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")" || exit 2
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_CLI_UI_LANGUAGE=en CI=true
 export RunAnalyzers=false # They would more than double each build, so tests/lint.sh runs them once.
+export DOTNET_TieredPGO=0 # The SDK's programs end before profiling themselves would pay.
 . tests/steps.sh
 
 tier="" media=media ahead=""

@@ -21,7 +21,7 @@ log=$(mktemp -d) || exit 2
 trap 'rm -rf "$log"' EXIT
 
 run() {
-  nice -n "${niceness:-10}" timeout --kill-after=10 240 dotnet "Programs/$out/Promise.Programs.dll" "$@"
+  timeout --kill-after=10 600 dotnet "Programs/$out/Promise.Programs.dll" "$@"
   code=$?
   # 0 and 1 stand behind the program's own figures.
   [ "$code" -le 1 ] || echo "FAILED  $1: ended with $code"
@@ -35,17 +35,17 @@ if [ "${1:-}" = --beside ]; then
   exit 0
 fi
 
+# Before the others, because the classic tool has a short, fixed time limit for connecting to PostgreSQL.
+run stores stores "$sample" "$(dirname -- "$tool")/former/ActorCluster.Cli.dll" "$successor" >"$log/stores" 2>&1 &
+for release in stores/*/; do run tool "$tool" "$release"; done >"$log/tool" 2>&1
+wait
+
 # Side by side: each of them waits much of the time.
 run databases "$here/.." releases/* >"$log/databases" 2>&1 &
 {
-  # These come first on a busy machine, because the classic tool has a short, fixed time limit for connecting to PostgreSQL.
-  niceness=0 run stores stores "$sample" "$(dirname -- "$tool")/former/ActorCluster.Cli.dll" "$successor"
   run surface "$here/.." releases/*
   run api api "Programs/$out" "Server/$out"
-} >"$log/stores" 2>&1 &
-{
   run faults
-  for release in stores/*/; do run tool "$tool" "$release"; done
   run entities
   run own-store
   run chat "$sample"

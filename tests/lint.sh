@@ -3,6 +3,7 @@
 set -u
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 2
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_TieredPGO=0
+export DOTNET_gcServer=0 # On a busy machine, the compiler's collector threads would spin while they wait for each other.
 passed=0 failed=0
 
 check() { # name, command

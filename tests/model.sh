@@ -2,7 +2,7 @@
 # The long runs of the model-based test, for test.sh. They use the functions and counters of steps.sh.
 
 build_model() { # the root of a tree
-  DOTNET_TieredPGO=0 dotnet build "$1/tests/Cluster.Gateway.Tests" -c Release -v quiet --nologo >"$logs/build" 2>&1 && return
+  dotnet build "$1/tests/Cluster.Gateway.Tests" -c Release -v quiet --nologo >"$logs/build" 2>&1 && return
   cat "$logs/build"
   fail "the build failed."
 }

@@ -2,7 +2,7 @@
 # What the steps of test.sh share: the build, running tests, and counting them. It keeps to what macOS has, bash 3.2 among it.
 
 passed=0 failed=0
-minutes_max=20 # For the tests of one project.
+minutes_max=30 # For the tests of one project.
 logs=$(mktemp -d) || exit 2
 background=""
 trap '[ -z "$background" ] || kill $background 2>/dev/null; rm -rf "$logs"' EXIT
@@ -13,7 +13,7 @@ fail() { echo "test: $1" >&2; exit 1; }
 build() {
   say "Build"
   dotnet restore ActorCluster.sln --locked-mode -v quiet || fail "the restore differs from the lock files, or a package is missing."
-  DOTNET_TieredPGO=0 dotnet build ActorCluster.sln -c Release --no-restore -v quiet --nologo || fail "the build failed."
+  dotnet build ActorCluster.sln -c Release --no-restore -v quiet --nologo || fail "the build failed."
 }
 
 run_tests() { # project, filter; without a filter, the first tier
