@@ -13,6 +13,6 @@ internal sealed record RoomItem(long Seq, RoomEvent Event, long AtUnixMs) : Enti
     /// <summary>What the gateway sends for it, encoded by whoever needs it first; two who race write the same.</summary>
     public byte[]? Encoded { get; set; }
 
-    /// <summary>Members of the room after it, set by the stream that it came through; null where it was read from the journal alone.</summary>
+    /// <summary>Members of the room after it. Null for a row of the former engine, until a window has counted them.</summary>
     public int? MembersAfter { get; set; }
 }

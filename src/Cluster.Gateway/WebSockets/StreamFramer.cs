@@ -54,7 +54,7 @@ internal sealed class StreamFramer(GatewaySession session)
         return hasFrame;
     }
 
-    /// <summary>Items of the journal have no member count, so they get no digest. In a conference everybody sees who is there.</summary>
+    /// <summary>Rows of the former engine have no member count, so they get no digest. A conference shows who is there.</summary>
     private static bool MayDigest(RoomCursor cursor, RoomItem item) =>
         item is { MembersAfter: > GatewayLimits.DigestAbove, Event: JoinedEvent or LeftEvent }
         && !ConferenceKey.Is(cursor.Room) && !cursor.EndsWith(item);

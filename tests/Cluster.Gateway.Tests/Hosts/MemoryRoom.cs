@@ -41,7 +41,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         }
     }
 
-    public static RoomItem Copy(RoomItem item) => new(item.Seq, item.Event, item.AtUnixMs);
+    public static RoomItem Copy(RoomItem item) => item with { Encoded = null };
 
     public Task<RoomReply> Execute(RoomCommand command, CommandId id, long after)
     {
@@ -147,6 +147,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         if (client.HasHandled(id.Sequence) && after != IRoomHost.Unordered) return TooOld; // A later one took effect: now it would turn their order round.
         var item = new RoomItem(++_decided, decision.Event, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         var changes = _room.Apply(item.Event, item.Seq);
+        item.MembersAfter = _room.Members;
         var reply = new RoomReply(decision.Refusal, decision.Refusal == RoomRefusal.None
             ? item.Seq : 0, _room.Members)
         { ReadsFrom = _room.ReadsFrom(command.User), Starts = decision.Starts };

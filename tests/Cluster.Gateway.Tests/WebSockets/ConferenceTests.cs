@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ActorCluster.Client;
+using ActorCluster.Gateway.Tests.Hosts;
 using static ActorCluster.Gateway.Tests.Frames;
 
 namespace ActorCluster.Gateway.Tests;
@@ -84,6 +85,23 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
         var state = await host.StateAsync();
         Assert.Equal((true, 3), (state.Webinar, state.Members));
         Assert.Equal([("ann", false), ("bob", true)], state.People.Select(person => (person.User, person.Stage)));
+    }
+
+    [Fact]
+    public async Task A_host_who_catches_up_from_the_journal_gets_the_count_of_the_audience()
+    {
+        await using var ann = await RawClient.GreetAsync(shared.Url, "ann");
+        await using var bob = await ChatUser.ConnectAsync("bob", shared.Url);
+        await ann.AskAsync(1, $"\"cmd\":\"schedule\",\"conference\":\"{_name}\",\"webinar\":true");
+        var joined = await ann.AskAsync(2, $"\"cmd\":\"join\",\"conference\":\"{_name}\"");
+        await bob.Client.Conference(_name).JoinAsync();
+
+        await using var other = await TestNode.StartAsync(new MemoryHost("node2", shared.Node.Cluster));
+        var hello = $$"""{"op":"hello","v":1,"rooms":[{"conference":"{{_name}}","after":{{joined["seq"]}}}]}""";
+        await using var again = await RawClient.GreetAsync(other.Url, "ann", hello);
+
+        var digest = Assert.Single((await again.NextAsync("items"))["items"]!.AsArray())!;
+        Assert.Equal((1, 2), ((int)digest["joined"]!, (int)digest["members"]!));
     }
 
     [Fact]
