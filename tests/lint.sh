@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the C# code: the analysers, with warnings as errors, and dotnet format. Needs only the .NET SDK, and ends with "N passed, N failed".
+# Checks the C# code: the analysers, with warnings as errors, and the layout. Needs only the .NET SDK, and ends with "N passed, N failed".
 set -u
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 2
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_TieredPGO=0
@@ -17,9 +17,10 @@ analyse() {
 }
 check "the analysers" analyse ActorCluster.sln
 check "the analysers on promise/" analyse promise/Programs
-check "white space; run: dotnet format ActorCluster.sln" dotnet format whitespace . --folder --exclude classic node_modules --verify-no-changes
-check "the order of usings; run: dotnet format ActorCluster.sln" \
-  dotnet format style ActorCluster.sln --no-restore --verify-no-changes --diagnostics IMPORTS
+layout() { dotnet tool restore -v quiet >/dev/null && dotnet csharpier check .; }
+check "the layout and the order of usings; run: dotnet csharpier format ." layout
+check "the layout of promise/; run: dotnet format whitespace promise --folder" \
+  dotnet format whitespace promise --folder --verify-no-changes
 
 echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]
